@@ -63,6 +63,7 @@ const renderedData = new WeakMap();
 export function redraw(element, data, draw) {
   const fingerprint = JSON.stringify(data ?? null);
   if (renderedData.get(element) === fingerprint) return;
+  if (element.querySelector(".in-place form:not([aria-busy]) :is(textarea, [dir])")) return; // Somebody is writing there.
   renderedData.set(element, fingerprint);
   const listFocusable = () => findAll(element, "a, button, input, select, summary");
   const before = listFocusable();

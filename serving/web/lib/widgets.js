@@ -91,12 +91,6 @@ export const select = (name, choices, { chosen, ...attributes } = {}) =>
   );
 
 /**
- * A decorative bar for a fraction from 0 to 1.
- * @param {number} fraction @param {string} kind
- */
-export const bar = (fraction, kind = "") => h("span.bar", { class: kind, "--share": fraction, "aria-hidden": "true" });
-
-/**
  * The colour class for a person's index in their group.
  * @param {number} index
  */
@@ -133,37 +127,50 @@ export function fold(items, visible, id, wrapper = ".stack") {
 }
 
 /**
- * Open a modal dialog. Escape, the cross and leaving the view close it.
- * @param {string} title @param {Child[]} children
+ * A dialog's title. With `below`, the dialog opens at the end of that element, and covers nothing.
+ * @typedef {string | { title: string, below: HTMLElement }} DialogHeading
  */
-export function openDialog(title, ...children) {
+
+/**
+ * Open a dialog. Escape, the cross and leaving the view close it.
+ * @param {DialogHeading} heading @param {Child[]} children
+ */
+export function openDialog(heading, ...children) {
+  const { title, below } = typeof heading === "string" ? { title: heading } : heading;
   const id = `dialog-${randomId()}`;
   const closeButton = iconButton("×", "Close", () => element.close());
   const element = h(
     "dialog",
-    { "aria-labelledby": id, closedby: "any", onclose: () => element.remove() },
+    { class: below && "in-place", closedby: below ? "closerequest" : "any" },
     h("header", h("h2", { id }, title), closeButton),
     children,
   );
-  findOne(document, "main").append(element);
-  element.showModal();
+  element.setAttribute("aria-labelledby", id);
+  element.addEventListener("close", () => element.remove());
+  if (below) for (const other of document.querySelectorAll("dialog")) other.close();
+  (below ?? findOne(document, "main")).append(element);
+  if (below) element.show();
+  else element.showModal();
   findAll(element, "input, textarea, select")[0]?.focus();
   return element;
 }
 
 /**
  * A form in a dialog, which closes once `action(FormData)` has succeeded.
- * @param {string} title @param {(data: Fields) => unknown} action @param {Child[]} children
+ * @param {DialogHeading} heading @param {(data: Fields) => unknown} action @param {Child[]} children
  */
-export function openFormDialog(title, action, ...children) {
+export function openFormDialog(heading, action, ...children) {
   const element = openDialog(
-    title,
+    heading,
     form(async (data) => {
       await action(data);
       element.close();
     }, children),
   );
 }
+
+/** A text that a tap lets the reader edit. @param {string} text @param {Action} edit */
+export const editable = (text, edit) => button(text, edit, { class: "editable", title: "Edit", dir: "auto" });
 
 /**
  * Show an erasure's receipt, if there is one.

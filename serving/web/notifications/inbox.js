@@ -52,7 +52,7 @@ export function renderBadge(me, open, signal) {
   addEventListener("messages-read", refresh, { signal });
   // An open dialog covers the badge, and may have erased the account.
   poll(
-    async () => document.querySelector("dialog[open]") ?? refresh(),
+    async () => document.querySelector("dialog:modal") ?? refresh(),
     () => POLL_SECONDS,
     signal,
   );

@@ -83,7 +83,7 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
   if (sentence) {
     const [tellThem, ...refusals] = answers;
     const tell = () => send(box.value === sentence ? { answer: tellThem } : { answer: box.value, tell_group: true });
-    const words = field("The others would read, under your name:", box, "You can edit it.");
+    const words = field("The others would read, under your name:", box);
     return [asked, form(tell, words, actions(h("button.primary", tellThem), refusals.map(renderButton)))];
   }
 

@@ -11,9 +11,10 @@ export const getToday = () => readClock(Date.now(), getViewerZone()).day;
 
 /**
  * Offer five weeks around a day, and a field for any other.
- * @param {string} title @param {string | null} current @param {(day: string) => Promise<unknown>} choose
+ * @param {import("../lib/widgets.js").DialogHeading} heading
+ * @param {string | null} current @param {(day: string) => Promise<unknown>} choose
  */
-export function openDayChoice(title, current, choose) {
+export function openDayChoice(heading, current, choose) {
   const today = getToday();
   const first = [today, addDays(current ?? today, -7)].sort()[1];
   const monday = addDays(first, -((new Date(first).getUTCDay() + 6) % 7));
@@ -37,7 +38,7 @@ export function openDayChoice(title, current, choose) {
     .map((day) => h("small", { "aria-hidden": "true" }, formatDay(day, { weekday: "short" })));
   const other = field("Day", input("due", { type: "date", min: today, required: true }));
   const dialog = openDialog(
-    title,
+    heading,
     h(".days.new-day", weekdays, days.map(renderDay)),
     h(
       "details",

@@ -2,7 +2,7 @@
 
 import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { formatDate, formatDay, formatShortDay, joinParts, pluralise } from "../lib/format.js";
+import { formatDate, formatDay, formatShortDay, joinParts } from "../lib/format.js";
 import { actions, button, field, fold, openFormDialog, select, tag, toast } from "../lib/widgets.js";
 import { renderChallenge } from "./challenge.js";
 import { linkRoom, nameDecision, renderLine } from "./lines.js";
@@ -39,20 +39,14 @@ function renderSection(title, decisions, reading, id) {
   const rows = decisions.map((decision, index) =>
     renderDecision(decision, reading.isFiltered || index < UNFOLDED || Boolean(decision.challenged_in), reading),
   );
-  return h(
-    "section",
-    { "aria-label": title },
-    h(".spread", h("h2.kicker", title), reading.isCurrent && h("small", "Choose a line to change it")),
-    fold(rows, VISIBLE, id, "ul.rows"),
-  );
+  return h("section", { "aria-label": title }, h("h2.kicker", title), fold(rows, VISIBLE, id, "ul.rows"));
 }
 
 /** @param {Api.PlanDecision} decision @param {boolean} isUnfolded @param {Reading} reading */
 function renderDecision(decision, isUnfolded, reading) {
   const { room_id, has_room, title, headline, is_firm, backing, decided_on, lines } = decision;
   const points = lines.filter((line) => !isTask(line));
-  const tasks = lines.length - points.length;
-  const facts = joinParts(formatShortDay(decided_on), backing, tasks > 0 && `${pluralise(tasks, "open task")} above`);
+  const facts = joinParts(formatShortDay(decided_on), backing);
   const heading = h(
     ".actions",
     h("h3", { dir: "auto" }, isUnfolded && has_room ? linkRoom(room_id, title) : title),

@@ -28,16 +28,16 @@ export function renderTasks(tasks, reading) {
   const own = sorted.filter(({ owner }) => owner === reading.uid);
   const others = sorted.filter(({ owner }) => owner && owner !== reading.uid);
   const ownerless = sorted.filter(({ owner }) => !owner);
+  /** @type {HTMLElement} */
+  const adding = h(
+    ".add-task",
+    quietButton("Add a task for yourself", () => openNewTask(reading, adding)),
+  );
   return [
     renderGroup("Your tasks", "own", own, reading),
     renderGroup("Tasks that need somebody", "free", ownerless, reading),
     renderGroup("The others’ tasks", "other", others, reading),
-    reading.isCurrent &&
-      !reading.isFiltered &&
-      h(
-        ".add-task",
-        quietButton("Add a task for yourself", () => openNewTask(reading)),
-      ),
+    reading.isCurrent && !reading.isFiltered && adding,
   ];
 }
 
@@ -58,7 +58,7 @@ function renderGroup(title, name, tasks, reading) {
     "section",
     { "aria-label": title },
     h(".actions", h("h2.kicker", title), overdue > 0 && tag(`${overdue} overdue`, "bad")),
-    h(".card.tasks", fold(rows, isShort ? rows.length : VISIBLE_TASKS, `more-${name}-tasks`, "ul")),
+    h(".tasks", fold(rows, isShort ? rows.length : VISIBLE_TASKS, `more-${name}-tasks`, "ul")),
   );
 }
 
@@ -68,39 +68,41 @@ function renderTask(task, reading) {
   const label = capitalise(task.label);
   const isOwn = owner === reading.uid;
   const awaitsAnswer = isOwn && is_offered && reading.isCurrent;
+  const mayMove = isOwn && !is_offered && !is_done && reading.isCurrent;
+  const date =
+    due && !is_overdue && `${is_turn_done && !is_done ? "done for now, next" : "due"} ${formatShortDay(due)}`;
   const facts = joinParts(
     is_offered ? `Offered to ${isOwn ? "you" : task.owner_name}` : isOwn ? "You" : (task.owner_name ?? "No owner"),
     hours && `${formatNumber(hours)} h`,
     task.repeats,
-    due && !is_overdue && `${is_turn_done && !is_done ? "done for now, next" : "due"} ${formatShortDay(due)}`,
+    !mayMove && date,
   );
   const lateness = due && is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
   const summary = [h(is_done ? "s" : "span", label), h("small", facts, lateness)];
-  return h(
+  /** @param {string} due */
+  const move = (due) => reading.mark(task, { due }).then(() => toast(`Moved to ${formatShortDay(due)}.`));
+  const chooseDay = () => openDayChoice({ title: "Move it to", below: row }, due, move);
+  /** @type {HTMLElement} */
+  const row = h(
     "li",
     { "aria-label": label },
     h("label.tick", task.may_mark && reading.isCurrent && !awaitsAnswer && renderCheckBox(task, reading)),
     renderLine(task, summary, reading, { holds: !is_done, wording: text, marks: renderMarks(task, reading) }),
+    mayMove && button(date || (due ? "Move" : "Set a date"), chooseDay, { class: "quiet due", title: "Move" }),
     awaitsAnswer &&
       actions(
         button("Accept", () => take(task, reading)),
         quietButton("Decline", () => handBack(task, reading)),
       ),
   );
+  return row;
 }
 
 /** @param {Api.PlanTask} task @param {Reading} reading */
 function renderMarks(task, reading) {
   if (task.owner !== reading.uid)
     return (task.is_offered || !task.owner) && button("Take it", () => take(task, reading));
-  /** @param {string} due */
-  const move = (due) => reading.mark(task, { due }).then(() => toast(`Moved to ${formatShortDay(due)}.`));
-  return (
-    !task.is_offered && [
-      button("Move", () => openDayChoice(`Move “${capitalise(task.label)}” to`, task.due, move)),
-      button("Hand back", () => handBack(task, reading)),
-    ]
-  );
+  return !task.is_offered && button("Hand back", () => handBack(task, reading));
 }
 
 /** @param {Api.PlanTask} task @param {Reading} reading */
@@ -117,15 +119,15 @@ function handBack(task, { mark }) {
   );
 }
 
-/** @param {Reading} reading */
-function openNewTask({ project: id, uid: person, reload }) {
+/** @param {Reading} reading @param {HTMLElement} below */
+function openNewTask({ project: id, uid: person, reload }, below) {
   /** @param {Fields} data */
   const add = (data) =>
     post("/projects/{id}/tasks", { id, body: { label: data.get("label"), due: data.get("due") || null, person } }).then(
       reload,
     );
   openFormDialog(
-    "Add a task for yourself",
+    { title: "New task", below },
     add,
     field(
       "What will you do?",

@@ -4,6 +4,7 @@ import { del, get, post } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import {
   confirmErasure,
+  editable,
   field,
   form,
   input,
@@ -47,12 +48,12 @@ function editBudget(save, { id, value } = {}) {
   openFormDialog(id ? "Change this budget" : "New budget", submit, fields, submitButton("Save"));
 }
 
-/** @param {Save} save @param {Api.ProjectNote} note */
-function editNote(save, { id, text }) {
+/** @param {Save} save @param {Api.ProjectNote} note @param {HTMLElement} below */
+function editNote(save, { id, text }, below) {
   /** @param {Fields} data */
   const submit = (data) => save({ text: data.get("text"), supersedes: id });
   const box = field("Note", h("textarea", { name: "text", rows: 4, required: true }, text));
-  openFormDialog("Change this note", submit, box, submitButton("Save"));
+  openFormDialog({ title: "Change this note", below }, submit, box, submitButton("Save"));
 }
 
 /** @param {string} project */
@@ -69,17 +70,17 @@ export async function renderContext(project) {
       load,
     );
   /** @param {Api.ProjectNote} entry */
-  const row = (entry) =>
-    h(
-      "li",
-      h("p", entry.text),
-      entry.author && h("small", `Added by ${entry.author}`),
-      h(
-        ".actions.corrections",
-        quietButton("Change", () => (entry.value ? editBudget : editNote)(save, entry)),
-        quietButton("Erase", () => erase(entry.id)),
-      ),
+  const row = (entry) => {
+    const edit = () => (entry.value ? editBudget(save, entry) : editNote(save, entry, element));
+    const words = h("div", editable(entry.text, edit), entry.author && h("small", `Added by ${entry.author}`));
+    /** @type {HTMLElement} */
+    const element = h(
+      "li.spread",
+      words,
+      quietButton("Erase", () => erase(entry.id)),
     );
+    return element;
+  };
   const load = async () => {
     const found = await get("/projects/{id}/context", { id: project, limit: 200 });
     redraw(list, found, () => found.filter((entry) => !entry.is_description).map(row));
@@ -89,8 +90,8 @@ export async function renderContext(project) {
   await load();
   return h(
     ".card.stack",
-    h("h2.kicker", "Project context"),
-    h("small", "Rooms keep to a budget. The mediator and the twins read your notes, if there is an LLM."),
+    h("h2.kicker", "Notes and budgets"),
+    h("small", "Proposals draw on the notes, and keep to the budgets."),
     list,
     form(
       addNote,

@@ -1,12 +1,12 @@
 // A project's home: what waits for the reader, one box to ask the group, and tabs, the first of which is its plan.
 
 import { renderInvitationLink } from "../invitations/share.js";
-import { Problem, get, path, poll } from "../lib/api.js";
+import { Problem, get, path, poll, put } from "../lib/api.js";
 import { findOne, h, redraw } from "../lib/dom.js";
 import { formatMoment, joinParts } from "../lib/format.js";
 import { renderFaces, isSample } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
-import { actions, button, fold, form } from "../lib/widgets.js";
+import { actions, button, editable, fold, form, openFormDialog, submitButton } from "../lib/widgets.js";
 import { markRead } from "../notifications/inbox.js";
 import { listLines } from "../plan/filter.js";
 import { createPlan } from "../plan/plan.js";
@@ -20,7 +20,7 @@ import { renderContext } from "./context.js";
 import { renderInviteButton, renderMembers } from "./members.js";
 import { createMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
-import { ownsProject } from "./projects.js";
+import { ownsProject, renderAboutFields } from "./projects.js";
 import { renderSampleGuide } from "./sample.js";
 
 const POLL_SECONDS = 4;
@@ -51,7 +51,7 @@ export async function projectView(context) {
   /** @param {typeof first} home */
   const show = async ({ project, plan, news }) => {
     signal.throwIfAborted();
-    redraw(heading, project, () => renderHeading(me, project));
+    redraw(heading, project, () => renderHeading(me, project, heading, reload));
     const needsPeople = isAlone(project) && mayInvite(me, project);
     redraw(invitation, needsPeople, () => needsPeople && renderFirstInvitation(me, project));
     const busy = plan.open.filter(({ phase }) => phase !== "done").map(({ room_id }) => room_id);
@@ -112,14 +112,24 @@ const mayInvite = (me, project) => ownsProject(me, project) && !isSample(project
 
 /** @param {Session} me @param {Api.ProjectDetails} project */
 const renderFirstInvitation = (me, { id, title }) =>
-  h(".card.stack", h("h2", "Invite people"), renderInvitationLink(me, id, title));
+  h(".card.notice.stack", h("h2", "Invite people"), renderInvitationLink(me, id, title));
 
-/** @param {Session} me @param {Api.ProjectDetails} project */
-function renderHeading(me, project) {
-  const { title, description, names } = project;
+/** @param {Session} me @param {Api.ProjectDetails} project @param {HTMLElement} below @param {Action} reload */
+function renderHeading(me, project, below, reload) {
+  const { id, title, description, names } = project;
+  /** @param {Fields} data */
+  const save = async (data) => {
+    const { members, invited } = await get("/projects/{id}", { id }); // Whoever is left out is removed.
+    const body = { title: data.get("title"), description: data.get("description"), members: [...members, ...invited] };
+    await put("/projects/{id}", { id, body }).then(reload);
+  };
+  const edit = () =>
+    openFormDialog({ title: "Edit project", below }, save, renderAboutFields(project), submitButton("Save"));
+  /** @param {string} text */
+  const show = (text) => (mayInvite(me, project) ? editable(text, edit) : text);
   return [
-    h("h1", { dir: "auto" }, title),
-    description && h("p.about", { dir: "auto", tabindex: 0 }, description),
+    h("h1", { dir: "auto" }, show(title)),
+    description && h("p.about", { dir: "auto", tabindex: 0 }, show(description)),
     actions(
       renderFaces(Object.values(names)),
       isAlone(project) && h("small", "Only you so far"),
@@ -170,12 +180,11 @@ function createAskBox(project) {
     actions(EXAMPLES.map((example) => button(example, () => tryOut(example)))),
   );
   const asking = form((data) => askQuestion(data.get("question"), project), question, h("button.primary", "Continue"));
-  const element = h(".card.stack.ask-box", asking, examples);
+  const element = h(".stack.ask-box", asking, examples);
   /** @param {Api.PlanOut} plan */
   const fit = ({ open, decisions, history }) => {
     const hasPlan = decisions.length + history.length > 0;
     examples.hidden = hasPlan || open.length > 0 || isSample(project);
-    element.classList.toggle("slim", hasPlan);
     findOne(question, "span").classList.toggle("visually-hidden", hasPlan);
     if (hasPlan) box.placeholder = "What shall we decide?";
   };

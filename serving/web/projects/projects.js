@@ -97,6 +97,16 @@ function renderInvitation(me, { id, title }) {
   );
 }
 
+/** @param {Pick<Api.ProjectDetails, "title" | "description">} project */
+export const renderAboutFields = ({ title, description }) => [
+  field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
+  field(
+    "What is it about? (optional)",
+    h("textarea", { name: "description", rows: 3, maxlength: 2000 }, description),
+    "Proposals draw on this, and any guests see those too.",
+  ),
+];
+
 /**
  * Create or edit a project. The local owner picks its members; anybody else invites them.
  * @param {Session} me @param {Partial<Api.ProjectDetails>} project
@@ -129,12 +139,7 @@ export function editProject(me, { id, title = "", description = "", members = []
   openFormDialog(
     id ? "Edit project" : "New project",
     save,
-    field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
-    field(
-      "What is it about? (optional)",
-      h("textarea", { name: "description", rows: 3, maxlength: 2000 }, description),
-      "Proposals draw on this, and any guests see those too.",
-    ),
+    renderAboutFields({ title, description }),
     choices.length > 0 &&
       h(
         "fieldset",

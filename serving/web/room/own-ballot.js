@@ -47,6 +47,7 @@ export function createOwnBallot(first) {
   const buttons = actions(send, delegation, quietButton("Give exact scores", giveScores));
   const voting = form(() => cast(ballot.read()).then(finish), askedAgain, ends, ballot.element, buttons);
   const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
+  card.element.classList.add("notice");
 
   /** @param {Room} state */
   const update = async (state) => {

@@ -28,9 +28,9 @@ import { renderTitle } from "./title.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
-  if (!isParticipant || is_guest) return h("a.kicker.back", { href: "#/projects" }, "← All rooms");
-  const link = h("a.kicker.back", { href: path`#/projects/${project}` }, "← The plan");
-  get("/projects/{id}", { id: project }).then(({ title }) => link.append(` of ${title}`));
+  if (!isParticipant || is_guest) return h("a.kicker.back", { href: "#/projects" }, "← Our projects");
+  const link = h("a.kicker.back", { href: path`#/projects/${project}` }, "← ");
+  get("/projects/{id}", { id: project }).then(({ title }) => link.append(title));
   return link;
 }
 

@@ -5,7 +5,7 @@ import { formatMoment, joinParts } from "../lib/format.js";
 import { tag } from "../lib/widgets.js";
 
 /** @type {Record<Api.RoomState["status"], TagStyle>} */
-const STATUSES = { draft: ["Draft"], open: ["Open", "chosen"], closed: ["Closed"], cancelled: ["Cancelled", "bad"] };
+const STATUSES = { draft: ["Draft"], open: ["Open", "good"], closed: ["Closed"], cancelled: ["Cancelled", "bad"] };
 /** @type {Record<NonNullable<Room["closed_by"]>, string>} */
 const CLOSE_REASONS = {
   twins: "when the twins had finished",
@@ -30,14 +30,22 @@ export const isBusy = ({ status, phase }) => status === "open" && phase !== "don
 /** @param {Pick<Api.RoomSummary, "status">} room */
 export const statusTag = ({ status }) => tag(...STATUSES[status]);
 
+/** Whether there is something to answer, and the reader has not. @param {Room} state */
+function isYourTurn({ status, isParticipant, response, is_asked_again, debate }) {
+  const isReady = !debate || (debate.proposal && !debate.is_under_review);
+  return status === "open" && isParticipant && isReady && (response === "none" || is_asked_again);
+}
+
 /** @param {Room} state */
 export function renderStatus(state) {
-  const { status, config, closes_at, closed_by } = state;
+  const { status, config, closes_at, closed_by, turnout } = state;
   const facts = joinParts(
+    status === "open" && turnout && turnout.answered > 0 && describeTurnout(turnout),
     status === "closed" && closed_by && CLOSE_REASONS[closed_by],
     config.opened_by && Object.hasOwn(state.names, config.opened_by) && `Asked by ${state.names[config.opened_by]}`,
     config.is_secret && "Secret votes",
     status === "open" && closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
-  return [statusTag(state), " ", h("small", facts), " ", h("small.counting", isBusy(state) && state.progress.text)];
+  const stand = isYourTurn(state) ? tag("Your turn", "chosen") : statusTag(state);
+  return [stand, " ", h("small", facts), " ", h("small.counting", isBusy(state) && state.progress.text)];
 }

@@ -60,9 +60,17 @@ function listRows({ entries, categories, summary }) {
   return rows.sort((first, second) => Date.parse(second.entry.valid_from) - Date.parse(first.entry.valid_from));
 }
 
-/** @param {string} text @param {Child} notes @param {Action} correct */
-export const renderLine = (text, notes, correct) =>
-  h("li", { "aria-label": text }, h("p", text, " ", notes), quietButton("Change", correct));
+/** @param {string} text @param {Child} notes @param {(row: HTMLElement) => unknown} correct */
+export function renderLine(text, notes, correct) {
+  /** @type {HTMLLIElement} */
+  const row = h(
+    "li",
+    { "aria-label": text },
+    h("p", text, " ", notes),
+    quietButton("Change", () => correct(row)),
+  );
+  return row;
+}
 
 /** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload @param {Child} [mark] */
 export function renderEntry(me, entry, reload, mark) {
@@ -74,14 +82,14 @@ export function renderEntry(me, entry, reload, mark) {
           entry.valid_until && `until ${formatEnd(entry.valid_until)}`,
         );
   const notes = [period && h("small", period), " ", entry.unused && tag("not used", "bad"), mark];
-  return renderLine(entry.description, notes, () => correctEntries(me, [entry], reload));
+  return renderLine(entry.description, notes, (row) => correctEntries(me, [entry], reload, row));
 }
 
 /**
- * Open a dialog with each entry's source, its audience, and the ways to correct it.
- * @param {Session} me @param {Api.ProfileEntryOut[]} entries @param {Action} reload
+ * Show `below` their row each entry's source, its audience, and the ways to correct it.
+ * @param {Session} me @param {Api.ProfileEntryOut[]} entries @param {Action} reload @param {HTMLElement} below
  */
-export function correctEntries(me, entries, reload) {
+export function correctEntries(me, entries, reload, below) {
   /** @param {string} label @param {Action} action */
   const leaveTo = (label, action) =>
     button(label, () => {
@@ -108,7 +116,7 @@ export function correctEntries(me, entries, reload) {
   const renderChoices = (entry) =>
     actions(
       !entry.superseded && [
-        entry.value && leaveTo("Edit", () => editEntry(me, entry, reload)),
+        entry.value && leaveTo("Edit", () => editEntry(me, entry, reload, below)),
         offer(entry, "not_me"),
         offer(entry, "not_any_more"),
         entry.value && offer(entry, entry.unused ? "use" : "do_not_use"),
@@ -120,7 +128,7 @@ export function correctEntries(me, entries, reload) {
     h(
       ".stack.entry.correction",
       { role: "group", "aria-label": entry.description },
-      h("h3", entry.description),
+      entries.length > 1 && h("h3", entry.description),
       entry.origin === "form" ? h("small", "Entered by you") : renderQuote(me, entry.evidence),
       entry.reason &&
         (entry.origin === "form" || !entry.evidence.quote.includes(entry.reason)) &&
@@ -136,6 +144,6 @@ export function correctEntries(me, entries, reload) {
         return reload();
       }),
     );
-  const dialog = openDialog("Correct this", entries.map(render));
+  const dialog = openDialog({ title: "Correct this", below }, entries.map(render));
   findOne(dialog, "button").focus(); // Not the first audience, which a key could change.
 }

@@ -26,8 +26,9 @@ export async function loadValueSchemas() {
 /**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
  * @param {Session} me @param {Api.ProfileEntryOut | null} entry @param {Action} onSaved
+ * @param {HTMLElement} [below] The row of the entry.
  */
-export async function editEntry(me, entry, onSaved) {
+export async function editEntry(me, entry, onSaved, below) {
   const schemas = await loadValueSchemas();
   const fields = h(".stack");
   const places = new Map([["", "Everywhere"]]);
@@ -77,7 +78,7 @@ export async function editEntry(me, entry, onSaved) {
   );
   showType();
   openFormDialog(
-    entry ? "Edit entry" : "Add an entry",
+    below ? { title: "Edit entry", below } : "Add an entry",
     save,
     field("Type", types),
     fields,

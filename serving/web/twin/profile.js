@@ -20,7 +20,7 @@ const POLL_SECONDS = 15;
  */
 export async function profileView({ me, id, signal }) {
   const start = h(".stack");
-  const summary = h(".card.stack");
+  const summary = h(".stack");
   const hits = tag("");
   const accuracy = h(".stack");
   let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.

@@ -23,20 +23,27 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
     const age = !isConfirmed && source_file && valid_from && h("small", `(noted ${formatDate(valid_from)}) `);
     return renderEntry(me, limit, reload, [age, !limit.hard && tag("flexible"), " ", markNew(isConfirmed)]);
   };
-  /** @param {Api.ValueStatement} sentence */
-  const correct = (sentence) =>
+  /** @param {Api.ValueStatement} sentence @param {HTMLElement} row */
+  const correct = (sentence, row) =>
     sentence.origin === "entries"
       ? correctEntries(
           me,
           sentence.evidence.flatMap(({ id }) => find(id)),
           reload,
+          row,
         )
-      : editSentence(me, sentence, reload);
+      : editSentence(me, sentence, reload, row);
   const confirm = async () => {
     const body = { confirm: summary.id };
     const { conflicts } = await patch("/twin/{uid}/summary", { uid: me.uid, body }).finally(reload);
     showConflicts(conflicts);
   };
+  /** @type {HTMLElement} */
+  const about = h(
+    ".spread",
+    h("h2", "About you"),
+    quietButton("Add a sentence", () => editSentence(me, null, reload, about)),
+  );
   return [
     h(
       ".spread",
@@ -48,27 +55,22 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
       : h("small", "None yet. Your twin rules out only what is listed here or taken in your calendar."),
     // The review of an upload asks what it replaces.
     questions.filter(({ kind }) => kind !== "replacement").map((question) => renderQuestion(question, reload)),
-    h(
-      ".spread",
-      h("h2", "About you"),
-      quietButton("Add a sentence", () => editSentence(me, null, reload)),
-    ),
+    about,
     account.length
       ? h(
           "ul.lines",
-          account.map((sentence) => renderLine(sentence.text, markNew(sentence.confirmed), () => correct(sentence))),
+          account.map((sentence) =>
+            renderLine(sentence.text, markNew(sentence.confirmed), (row) => correct(sentence, row)),
+          ),
         )
       : h(
           "small",
           "Nothing yet. In the chat, tell your twin plain things such as “I love jazz” or “I am good at welding”.",
         ),
-    awaitsLlm && h("small", "This is a first sketch. Your twin will write a fuller one from what it learns."),
+    awaitsLlm && h("small", "This is a first sketch."),
     unconfirmed.length > 0 && [
       actions(button(account.length ? "Yes, that’s me" : "Confirm my limits", confirm, { class: "primary" })),
-      h(
-        "small",
-        "Confirmed limits hold until you change them, whatever your twin reads later. Confirming shares nothing.",
-      ),
+      h("small", "This shares nothing. Your limits then hold until you change them."),
     ],
     !unconfirmed.length &&
       limits.length + account.length > 0 &&
@@ -76,8 +78,8 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
   ];
 }
 
-/** @param {Session} me @param {Api.ValueStatement | null} sentence @param {Action} reload */
-function editSentence(me, sentence, reload) {
+/** @param {Session} me @param {Api.ValueStatement | null} sentence @param {Action} reload @param {HTMLElement} below */
+function editSentence(me, sentence, reload, below) {
   const placeholder = "I would rather pay more than travel far.";
   const text = h("textarea", { rows: 3, maxlength: 300, required: !sentence, placeholder }, sentence?.text);
   /** @param {Fields} data */
@@ -88,7 +90,7 @@ function editSentence(me, sentence, reload) {
     await reload();
   };
   openFormDialog(
-    sentence ? "Correct this" : "Add a sentence",
+    { title: sentence ? "Correct this" : "Add a sentence", below },
     save,
     field("In your words", text, "Your twin never repeats this, and needs an LLM to act on it. It is not a limit."),
     sentence &&
