@@ -15,7 +15,7 @@ from parley.rooms.results import Result, Tally
 
 LEAVE_TO_TWIN = "leave it to my twin"
 _PLEASE_MARK = (
-    "Please mark your ballot. Your twin does not know your view of every option, and it could change the result."
+    "Please mark the options. Your twin does not know your view of every option, and it could change the result."
 )
 
 

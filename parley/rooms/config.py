@@ -172,7 +172,7 @@ class RoomConfig(RoomTerms):
         """What a voter is told about who will see their vote."""
         if self.is_secret:
             return "Votes are secret: yours is not shown to anybody, and the result appears when the room closes."
-        return "Votes are public: everybody in the room sees your name and what you mark."
+        return "Votes are public: the group sees your name and what you mark."
 
     @property
     def opened_by(self) -> str | None:

@@ -250,7 +250,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.is_waiting = await services.seats.find_request(config.question.room, person or "") is not None
 
     if config.has_debate:
-        invitation.notice = "Everybody in the room sees how many have agreed."
+        invitation.notice = "The group sees how many have agreed."
         has_account = person or services.settings.auth.issuer in (None, LOCAL_ISSUER)  # Or the link gives them one.
         if has_account and view.status == "open" and not (invitation.needs_approval or config.is_under_review):
             invitation.proposal = _present_proposal(view, person)

@@ -125,7 +125,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     expect(tab.record).to_contain_text("We meet at noon.")
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
-    tab.press("Close the room")
+    tab.press("Close the question")
     tab.press("Close it now")
     expect(tab.decision).to_have_text("Pizza at Luigi's")
 

@@ -108,7 +108,7 @@ function renderAnswers(question, send, room) {
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = question.kind === "limits" && h("a.button", { href: limitsForm }, "Add a limit");
   const toBallot = path`#/rooms/${question.room ?? ""}`;
-  const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark my ballot");
+  const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark the options");
   return [
     question.text.split("\n").map((line) => h("p", line)),
     room && describeAsked(room, question.option),

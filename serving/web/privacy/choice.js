@@ -15,7 +15,7 @@ const SETTLING = "settle_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues your case and answers the group’s questions, labelled as your twin. It may post a guess at your view, and says so. You can withdraw what it posts.",
+    "It argues your case and answers the group’s questions, labelled as your twin. It says when it is only guessing. You can withdraw what it posts.",
   ],
   settle_for_me: [
     "Speak, and settle small things",
@@ -45,7 +45,7 @@ async function renderChoice(me, { id, room = "" }, label, onSaved) {
   const sources = createReleases(me, releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
   const list = h(
     ".stack",
-    h("h3", "What may it speak from?"),
+    h("h3", "What may it tell the group?"),
     sources.element,
     room &&
       h("small", "“What you told your twin” also holds in your other rooms of this project, unless you untick it."),
@@ -102,7 +102,7 @@ async function renderChoice(me, { id, room = "" }, label, onSaved) {
  * Whether the twin could say something in a project, and its person has not been asked whether it may.
  * @param {{ uid: string }} me @param {string} id
  */
-async function needsConsent(me, id) {
+export async function needsConsent(me, id) {
   const [{ has_chosen }, releases] = await Promise.all([
     get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id }),
     loadReleases(me),
@@ -137,9 +137,8 @@ async function renderStep({ me, signal }, place, next) {
   return h(
     ".first-run",
     h("h1", `Your twin in ${place.title}`),
-    h("p.lead", "You can change this at any time under “My twin”."),
     h(".card", await renderChoice(me, place, "Continue", goOn)),
-    quietButton("Decide later", goOn),
+    h(".spread", h("small", "You can change this under “My twin”."), quietButton("Decide later", goOn)),
   );
 }
 

@@ -50,7 +50,7 @@ function renderItem(item, project) {
     words.has_hidden && h("small", "It posted words that have since been withdrawn or hidden."),
     renderLines("In its note to the mediator", words.confided),
     lacksWords && renderLines("It drew on", named),
-    renderLines("Checked in your sealed ballot", checked),
+    renderLines("Checked in secret", checked),
   );
 }
 

@@ -10,7 +10,7 @@ import { actions, checkbox, fold, form, openDialog, quietButton, submitButton, t
  * @typedef {{ source: string, project: string, isReleased: boolean }} Change
  */
 
-export const WHERE = "Where may your twin speak from this?";
+export const WHERE = "Where may your twin repeat your views from this?";
 export const LISTENERS = "members, guests and connected programs";
 const UNRELEASED =
   "Without a tick, it still counts in your twin’s secret vote. The mediator, the AI that drafts a result, may get your limits and wishes in confidence, without reasons.";

@@ -91,8 +91,8 @@ export async function projectView(context) {
     watching.abort();
     await Promise.allSettled([polling]);
   };
-  const offers = [!isSample(id) && renderTeachingOffer(me), renderChoiceOffer(me, id)];
-  return h(".project.stack", heading, waiting, watch.notices, guide, invitation, asking.element, offers, tabs.element);
+  const offers = [!isSample(id) && renderTeachingOffer(me, id), renderChoiceOffer(me, id)];
+  return h(".project.stack", heading, waiting, watch.notices, guide, invitation, offers, asking.element, tabs.element);
 }
 
 /** @param {Session} me @param {string} id */

@@ -83,7 +83,7 @@ function renderInvitation(me, { id, title }) {
     h(
       "div",
       h("h3", `You are invited to ${title}`),
-      h("small", "Once you join, its members can put questions to your twin in a room. ", me.operator_notice),
+      h("small", "Once you join, its members can put questions to your twin. ", me.operator_notice),
     ),
     quietButton("Decline", () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate())),
     button(

@@ -128,8 +128,7 @@ export async function askView({ me, id, part }, earlier) {
         ".card",
         form(
           readQuestion,
-          ends.element,
-          part ? changeField(text) : questionField(text),
+          part ? [ends.element, changeField(text)] : [questionField(text), ends.element],
           listing,
           submitButton("Continue"),
           h(

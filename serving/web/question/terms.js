@@ -24,7 +24,7 @@ export function createModeSwitch(mode, mayDebate) {
   const show = (chosen, isSecret) => {
     const other = chosen === "debate" ? "poll" : "debate";
     redraw(element, [chosen, isSecret], () => [
-      h("p", h("b", `A ${chosen}`), h("small", MODES[isSecret ? "secret" : chosen])),
+      h("p", MODES[isSecret ? "secret" : chosen]),
       mayDebate && !isSecret && quietButton(SWITCHES[other], () => show((mode = other), false)),
     ]);
   };
@@ -38,7 +38,7 @@ export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
     input("expected", { type: "number", min: 2, max: 200, value }),
-    "Count yourself. The room closes once that many have answered.",
+    "Count yourself. It closes once that many have answered.",
   );
 
 /** @param {Fields} data */
@@ -135,7 +135,7 @@ function renderSecrecy(isSecret) {
   return h(
     "fieldset.ballots",
     h("legend", "Who sees the votes?"),
-    choice("public", "Public votes", "Everybody in the room sees who marked what, and what leads."),
+    choice("public", "Public votes", "The group sees who marked what, and what leads."),
     choice("secret", "Secret votes", "No names, no debate, and no result until it closes."),
   );
 }

@@ -21,7 +21,7 @@ export function createDebate(first, onComment) {
   };
   const { log, composer, show } = createConversation({
     noun: "comment",
-    notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it${config.open_to_members && !config.question.admits_guests ? ", and may repeat it in this project" : ""}. It is not a vote.`,
+    notice: `The group sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it${config.open_to_members && !config.question.admits_guests ? ", and may repeat it in this project" : ""}. It is not a vote.`,
     post: (body) =>
       post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } })
         .then(onComment)

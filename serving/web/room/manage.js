@@ -106,7 +106,7 @@ export function renderMediation(state) {
  */
 export function renderNextStep(state) {
   const { status, room_id, me } = state;
-  if (status === "open") return !state.config.has_planner && button("Close the room", () => openCloseDialog(state));
+  if (status === "open") return !state.config.has_planner && button("Close the question", () => openCloseDialog(state));
   return me.uid && h("a.button", { href: path`#/ask-again/${room_id}` }, "Ask them something else");
 }
 
@@ -137,7 +137,7 @@ function openCloseDialog(state) {
       }
       throw error;
     });
-  openFormDialog("Close the room?", close, consequence, submitButton("Close it now"));
+  openFormDialog("Close the question?", close, consequence, submitButton("Close it now"));
 }
 
 /** @param {Api.PublicDebate | null} debate That of the room, unless it is a poll. */
@@ -146,9 +146,9 @@ function describeClosing(debate) {
   const told = "Everybody is told the result, and a chosen time is booked.";
   if (!debate) return h("p", `${standIn} ${told}`);
   const { proposal, notice } = debate;
-  if (!proposal) return h("p", `${notice} If you close the room without a proposal, nothing is decided.`);
+  if (!proposal) return h("p", `${notice} If you close it without a proposal, nothing is decided.`);
   const rule = "This is adopted as it stands if it is possible for all, and more are for it than against it.";
-  const veto = "If you close the room while that veto stands, nothing is decided.";
+  const veto = "If you close it while that veto stands, nothing is decided.";
   return [
     h(".stack.inset", renderProposal(proposal)),
     notice && h("p.standing.fair", notice),

@@ -19,7 +19,7 @@ import { renderWithdrawal } from "./withdrawal.js";
 
 /** @typedef {NonNullable<Api.YourPart["debate"]>} OwnPart */
 
-const POSTED = "Everybody in this room sees it with your name.";
+const POSTED = "The group sees it with your name.";
 const STATED =
   "Your twin learns from it. Unless you tick “Only to the mediator”, everybody here sees it with your name, and your twin may repeat it in this project.";
 const GUESS_STAYS = "If you tell only the mediator, the others still see the guess, until you withdraw it.";

@@ -51,7 +51,7 @@ function renderOffer({ room_id, me, is_guest }, release, onAnswered) {
   const listeners = is_guest ? "whoever can read this room" : `this project’s ${LISTENERS}`;
   const card = h(
     ".card.stack",
-    h("h3", "May your twin speak from this?"),
+    h("h3", "May your twin repeat your views from this?"),
     renderSource(me, release, null),
     h("small", `The group does not see this. If you allow it, ${listeners} may hear any of these.`),
     actions(button(`Allow in this ${is_guest ? "room" : "project"}`, accept), quietButton("Not now", close)),

@@ -27,7 +27,7 @@ const VETO_HOLDS =
   "You said “Not possible for me”, so nothing is adopted. To agree or leave it to your twin lifts that.";
 const VETO_STILL_HOLDS =
   "This has changed since you said “Not possible for me”. Nothing is adopted until you agree or leave it to your twin.";
-export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
+export const AGREEMENT_IS_COUNTED = "The group sees how many agree.";
 
 const RECEIPTS = {
   none: "",
@@ -127,11 +127,7 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
   const tick = (name, label, hint, checked = false) =>
     checkbox(h("span", label, " ", h("small", hint)), { name, checked });
   return [
-    field(
-      "What should change?",
-      box,
-      "Everybody in this room sees it with your name, unless you tick “Only to the mediator”.",
-    ),
+    field("What should change?", box, "The group sees it with your name, unless you tick “Only to the mediator”."),
     tick("private", "Only to the mediator", "These words go to the mediator, an AI, and not to the group.", isPrivate),
     tick(
       "veto",

@@ -19,8 +19,8 @@ const PAST = "Ended or replaced";
 const CHANGES = {
   not_me: ["Not me", "was removed"],
   not_any_more: ["Not any more", "no longer applies"],
-  do_not_use: ["Ignore in rooms", "no longer counts in rooms"],
-  use: ["Use in rooms", "counts in rooms again"],
+  do_not_use: ["Ignore in decisions", "no longer counts in decisions"],
+  use: ["Use in decisions", "counts in decisions again"],
 };
 
 /**

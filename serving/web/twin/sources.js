@@ -113,10 +113,7 @@ export async function createSources(me, open, onChange, signal) {
   element.append(
     h(
       ".stack",
-      h(
-        "small",
-        "Your twin learns only from what you wrote yourself. You choose in which projects it may speak from each of these.",
-      ),
+      h("small", "Your twin learns only from what you wrote yourself."),
       !model && h("small", WITHOUT_LLM),
       rereading,
       dropZone,

@@ -256,7 +256,7 @@ def test_a_twin_against_offers_its_objection_in_private(
     tab.check_layout("vetoed")
     tab.press("Leave it to my twin")
     expect(tab.record).to_contain_text("You have left this to your twin.")
-    tab.press("Close the room")
+    tab.press("Close the question")
     tab.press("Close it now")
     expect(tab.record).to_contain_text("Nothing was decided.")
     tab.check_layout("not-adopted")
@@ -326,7 +326,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     assert tab.record.get_by_role("button", name="Agree").bounding_box()["y"] > ends.bounding_box()["y"]
     tab.check_layout("whole")
 
-    tab.press("Close the room")
+    tab.press("Close the question")
     dialog = tab.page.get_by_role("dialog")
     expect(dialog).to_contain_text("Licence: 300 EUR")
     tab.check_layout("closing")
@@ -353,7 +353,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     client.api.agree(room, ana, proposal=client.room(room)["debate"]["proposal"]["id"])
     client.api.post_room_message(room, text="One more thing.", person=ben)
     tab.continue_as(ben, f"rooms/{room}")
-    tab.press("Close the room")
+    tab.press("Close the question")
     tab.press("Close it now")
     expect(tab.decision).to_have_text(SECOND.headline)
     expect(tab.record.locator(".own-notice")).to_contain_text("mediator")
@@ -376,7 +376,7 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     expect(tab.record).to_contain_text("No proposal is ready yet.")
     room = tab.last_segment
     tab.check_layout("no-proposal")
-    tab.press("Close the room")
+    tab.press("Close the question")
     tab.expect_text("without a proposal, nothing is decided")
     tab.check_layout("closing-undecided")
 
@@ -416,7 +416,7 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
     tab.press("Put it to the people")
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
-    expect(tab.page.get_by_role("button", name="Close the room")).to_have_count(0)
+    expect(tab.page.get_by_role("button", name="Close the question")).to_have_count(0)
 
 
 def test_a_member_unfolds_the_diff_of_a_request_for_approval(

@@ -263,8 +263,8 @@ def found_team(founder: Newcomer, notes: Path) -> str:
 def join_team(member: Newcomer, notes: Path) -> None:
     member.write("What is your name?", "Milo")
     member.tap("Join")
-    member.tap("Teach it")
-    member.give_file("Give it a file", notes)
+    member.tap("Give it a file")
+    member.give_file("Choose files", notes)
     member.tap("Dating site", member.tab.page.get_by_role("dialog"))
     member.tap("Upload")
     expect(member.tab.page.get_by_role("group", name="Learned")).to_be_visible()

@@ -138,5 +138,5 @@ def test_the_organiser_reopens_and_accepts_the_best_attended_time(
     expect(tab.decision).to_contain_text("22 June")
     tab.check_layout("accepted")
     expect(tab.page.get_by_role("button", name="Reopen the room", include_hidden=True)).to_have_count(0)
-    tab.follow("The plan")
+    tab.follow("←")
     expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("22 June")

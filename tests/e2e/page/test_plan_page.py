@@ -63,13 +63,12 @@ def test_tasks_are_marked_on_the_plan(
     wait_for(lambda: not count_reminders(), "the reminder is read")
 
     tab.continue_as(ana, "projects/page-todo")
-    expect(own.locator("summary")).to_have_text("HostingYou · 4 h · due Fri 19 Jun 2026")
+    expect(own.locator("summary")).to_have_text("HostingYou · 4 h")
     expect(tab.page.get_by_role("region", name="What holds").locator("summary")).to_have_text([PRICE, FREE])
     tab.check_layout("plan")
     assert list_serious_findings(tab.page) == []
 
-    own.locator("summary").click()
-    tab.press("Move")
+    tab.press("due Fri 19 Jun 2026")
     assert list_serious_findings(tab.page) == []
     tab.press("Close")
 
@@ -119,7 +118,7 @@ def decide_without_cleo(client: ApiClient, llm: ScriptedEndpoint, project: str) 
     return people, room["room_id"]
 
 
-def test_a_task_is_moved_with_three_taps_and_no_llm(
+def test_a_task_is_moved_with_two_taps_and_no_llm(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
     ana, _, _ = decide_launch(client, llm, "page-move")
@@ -128,15 +127,13 @@ def test_a_task_is_moved_with_three_taps_and_no_llm(
     tab.page.clock.set_fixed_time(SERVERS_DAY)
     tab.open_as(ana, f"{server.url}/#/projects/page-move")
 
-    tab.item("Hosting").locator("summary").click()
-    tab.check_layout("plan-task")
     member = Newcomer("Ana", tab)
-    member.tap("Move")
+    member.tap("due Fri 19 Jun")
     tab.check_layout("plan-move")
     member.tap("Tuesday 30 June 2026")
     expect(tab.item("Hosting")).to_contain_text("due Tue 30 Jun")
     client.wait_for_jobs()
-    assert (1 + len(member.taps), llm.calls) == (3, [])
+    assert (len(member.taps), llm.calls) == (2, [])
     assert client.api.get_plan("page-move").tasks[-1].due == date(2026, 6, 30)
 
 
@@ -151,7 +148,7 @@ def test_members_change_tasks_and_the_owner_calls_off_a_date(
     tab.expect_text("Your time: next on Monday 8 June 2026 13:00-15:00")
     tab.check_layout("plan-offered")
     tab.press("Accept")
-    expect(hall.locator("summary")).to_contain_text("You · due")
+    expect(hall.get_by_role("button", name="due Fri 12 Jun")).to_be_visible()
     hall.locator("summary").click()
     tab.press("Hand back")
     tab.press("Hand back the task")
@@ -257,7 +254,7 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     tab.expect_text("Every option but “Keep it as it is” would replace")
     tab.check_layout("plan-poll")
     room = tab.last_segment
-    tab.follow("The plan")
+    tab.follow("←")
     for person in people:
         client.api.cast_vote(room, person, option="flat")
     expect(holding).to_contain_text("flat")

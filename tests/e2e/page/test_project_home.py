@@ -155,7 +155,7 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
 
     token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
     assert not client.api.preview_invitation(token=token).needs_approval
-    tab.expect_text("The plan of Home-Guests")
+    tab.expect_text("← Home-Guests")
     assert client.room(tab.last_segment)["config"]["expected"] == 5
     tab.expect_text("Your twin has posted nothing on this")
     tab.check_layout("room-guests")
