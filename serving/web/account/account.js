@@ -30,7 +30,7 @@ export async function accountView({ me }) {
       button(me.owner ? "Switch person" : "Sign out", () => confirmSignOut(me)),
     ),
     h("p.lead", "Your ID is ", h("code", me.uid), "."),
-    h(".card", renderDetailsForm(me)),
+    renderDetailsForm(me),
     me.auth.has_session && [renderDevices(me), await renderAgents(me)],
     me.auth.has_bot &&
       section(
@@ -40,12 +40,12 @@ export async function accountView({ me }) {
       ),
     section(
       "Decisions in your calendar",
-      "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. To revoke a link, create a new one.",
+      "Anybody with the link can read them. A new link revokes the old one.",
       renderFeed(me),
     ),
     section(
       "Your data",
-      "Export it as a zip that you can read or import into another Parley, or erase it.",
+      "",
       actions(
         button("Export everything", () => download("/people/{uid}/export", { uid: me.uid }, `parley-${me.uid}.zip`)),
         button("Import an export", () => openImportDialog(me)),

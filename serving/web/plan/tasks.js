@@ -2,25 +2,29 @@
 
 import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { capitalise, formatNumber, formatShortDay, joinParts } from "../lib/format.js";
+import { capitalise, formatNumber, formatShortDay, getViewerZone, joinParts } from "../lib/format.js";
 import {
   actions,
   button,
   field,
   fold,
   input,
+  openDialog,
   openFormDialog,
   quietButton,
   submitButton,
   tag,
   toast,
 } from "../lib/widgets.js";
-import { getToday, openDayChoice } from "./days.js";
+import { readClock } from "../lib/zones.js";
+import { createMonthGrid } from "../question/month.js";
 import { renderLine } from "./lines.js";
 
 /** @import { Reading } from "./plan.js" */
 
 const VISIBLE_TASKS = 4;
+
+const getToday = () => readClock(Date.now(), getViewerZone()).day;
 
 /** The reader's own come first. @param {Api.PlanTask[]} tasks @param {Reading} reading */
 export function renderTasks(tasks, reading) {
@@ -79,9 +83,7 @@ function renderTask(task, reading) {
   );
   const lateness = due && is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
   const summary = [h(is_done ? "s" : "span", label), h("small", facts, lateness)];
-  /** @param {string} due */
-  const move = (due) => reading.mark(task, { due }).then(() => toast(`Moved to ${formatShortDay(due)}.`));
-  const chooseDay = () => openDayChoice({ title: "Move it to", below: row }, due, move);
+  const chooseDay = () => openDayChoice(task, reading, row);
   /** @type {HTMLElement} */
   const row = h(
     "li",
@@ -96,6 +98,19 @@ function renderTask(task, reading) {
       ),
   );
   return row;
+}
+
+/** @param {Api.PlanTask} task @param {Reading} reading @param {HTMLElement} below */
+function openDayChoice(task, { mark }, below) {
+  /** @param {string} due */
+  const toggle = async (due) => {
+    await mark(task, { due });
+    dialog.close();
+    toast(`Moved to ${formatShortDay(due)}.`);
+  };
+  const today = getToday();
+  const month = createMonthGrid({ start: task.due ?? today, today, isChosen: (day) => day === task.due, toggle });
+  const dialog = openDialog({ title: "Move it to", below }, month.element);
 }
 
 /** @param {Api.PlanTask} task @param {Reading} reading */
