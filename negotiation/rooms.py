@@ -28,7 +28,6 @@ from parley.events.project import MemberLeft
 from parley.events.room import ActionRecorded, RoomOpened, Submitted
 from parley.identity import new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent
-from parley.ledger import read_ledger
 from parley.ports import Clock, Learner, LockingJournal
 from parley.posts import build_question_events
 from parley.records import Fence
@@ -112,7 +111,7 @@ class Rooms:
         """
 
         async def open_room() -> None:
-            await self._append(build_challenge(config, await read_ledger(self._journal, config.question.project)))
+            await self._append(build_challenge(config, await self._journal.read_ledger(config.question.project)))
 
         await _retry_after_closing(open_room)
         await self.submit(config.question.room, objection)
@@ -258,7 +257,7 @@ class Rooms:
         if not (isinstance(submission, Left | Removed) and history.status == "closed"):
             return []
         question = history.get_config().question
-        ledger = await read_ledger(self._journal, question.project)
+        ledger = await self._journal.read_ledger(question.project)
         departure = MemberLeft(member=submission.person, room=question.room)
         return ledger.build_events(departure, f"left:{event.id}", self._clock.now())
 

@@ -16,7 +16,6 @@ from parley.identity import is_pseudonym, project_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.options import MAX_FIXED_PERIOD, Facts, Meeting
 from parley.plan import Decision, PlanLine, ProjectPlan
-from parley.ports import Journal
 from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
 from parley.schedule import SERIES_HORIZON, Period
 
@@ -195,11 +194,6 @@ class Ledger:
 
         menus = [self._decisions[line.room_id].decided_at + _MENU_LIFETIME for line in lines if line.facts.dishes]
         return max(ends or menus, default=_NEVER)
-
-
-async def read_ledger(journal: Journal, project: str) -> Ledger:
-    """Read a project's ledger. Raises SyncError."""
-    return Ledger(project, await journal.read_kinds(project_address(project), LEDGER_EVENTS))
 
 
 def _update_decision(decision: Decision, current: Mapping[str, PlanLine]) -> Decision:

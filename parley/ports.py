@@ -10,6 +10,7 @@ from pydantic.alias_generators import to_snake
 from parley.events import JournalEvent
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
+from parley.ledger import Ledger
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder
@@ -58,8 +59,8 @@ class Journal(Protocol):
         Of an earlier count that did not close it, some questions and the summary may be missing.
         """
 
-    async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[StoredEvent[E]]:
-        """Return the events of these classes in a stream such as "twin/ana", oldest first."""
+    async def read_ledger(self, project: str) -> Ledger:
+        """Return the ledger of a project's plan. That of an unknown project is empty."""
 
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""

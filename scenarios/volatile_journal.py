@@ -15,9 +15,9 @@ from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import LedgerEvent
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade, Disclosed, Explained
-from parley.identity import new_transaction, twin_address
+from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.ledger import LEDGER_EVENTS
+from parley.ledger import LEDGER_EVENTS, Ledger
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
@@ -188,6 +188,10 @@ class VolatileJournal:
         return list(self._streams.get(stream, []))
 
     read_room = read_all
+
+    async def read_ledger(self, project: str) -> Ledger:
+        """Return the ledger of a project's plan."""
+        return Ledger(project, await self.read_kinds(project_address(project), LEDGER_EVENTS))
 
     async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[StoredEvent[E]]:
         """Return the events of these classes in a stream, oldest first."""

@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Callable, Collection
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime
 from itertools import takewhile
 
@@ -14,8 +14,8 @@ from graph.queries import PLAN_FACT_IDS
 from memory.journal.events import PostgresJournal
 from parley.errors import PlanConflict, RetrievalError
 from parley.events.project import LedgerEvent
-from parley.identity import new_transaction, project_address, project_group
-from parley.ledger import LEDGER_EVENTS, Ledger, read_ledger
+from parley.identity import new_transaction, project_group
+from parley.ledger import Ledger
 from parley.plan import Decision, ProjectPlan
 from parley.ports import Clock, FactGraph
 from parley.records import Fact
@@ -24,7 +24,6 @@ from parley.rooms.public_debate import EndedLine
 _BEST = 4
 _NEWEST = 3
 _MAX_MATCHES = 40  # lines
-_CACHED_LEDGERS = 256
 _ALREADY_GONE = "It has been ended or done meanwhile, so this cannot be adopted as it is"
 
 log = logging.getLogger(__name__)
@@ -37,11 +36,10 @@ class PlanStore:
     journal: PostgresJournal
     clock: Clock
     graph: FactGraph
-    _ledgers: dict[str, tuple[str, Ledger]] = field(default_factory=dict)  # with their digests, the last used last
 
     async def load(self, project: str, as_of: datetime | None = None) -> ProjectPlan:
         """Return a project's plan as it is, or as it was at a time. That of an unknown project is empty."""
-        ledger = await self._load_ledger(project)
+        ledger = await self.journal.read_ledger(project)
         if as_of:
             ledger = Ledger(project, list(takewhile(lambda stored: stored.occurred_at <= as_of, ledger.entries)))
         return ledger.read(as_of or self.clock.now())
@@ -53,7 +51,7 @@ class PlanStore:
         """
         while True:
             now = self.clock.now()
-            ledger = await self._load_ledger(project)
+            ledger = await self.journal.read_ledger(project)
             entry = write(ledger.read(now))
             transaction = new_transaction()
             with suppress(PlanConflict):
@@ -61,18 +59,6 @@ class PlanStore:
                     ledger.build_events(entry, f"plan:{transaction}", now) if entry else [], transaction
                 )
                 return await self.load(project)
-
-    async def _load_ledger(self, project: str) -> Ledger:
-        """Return a project's ledger. It is read only after a change, since each chat message needs several plans."""
-        digest = await self.journal.digest_kinds(project_address(project), LEDGER_EVENTS)
-        known, ledger = self._ledgers.pop(project, ("", Ledger(project)))
-        if known != digest:
-            ledger = await read_ledger(self.journal, project)
-
-        self._ledgers[project] = digest, ledger
-        if len(self._ledgers) > _CACHED_LEDGERS:
-            del self._ledgers[next(iter(self._ledgers))]
-        return ledger
 
     async def rank(self, project: str, plan: ProjectPlan, topic: str) -> list[Decision]:
         """Return all decisions of a plan that have lines which hold, those that bear most on a topic first.

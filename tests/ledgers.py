@@ -5,7 +5,6 @@ from datetime import datetime
 
 from parley.events.project import LedgerEvent, PlanAmended
 from parley.identity import new_transaction
-from parley.ledger import read_ledger
 from parley.plan import Decision, PlanLine
 from parley.ports import Journal
 
@@ -24,5 +23,5 @@ def make_amendment(
 async def append_entry(journal: Journal, project: str, entry: LedgerEvent, at: datetime) -> None:
     """Append an entry to a project's ledger, with the bookings that it changes."""
     transaction = new_transaction()
-    ledger = await read_ledger(journal, project)
+    ledger = await journal.read_ledger(project)
     await journal.append(ledger.build_events(entry, transaction, at), transaction)

@@ -153,7 +153,8 @@ def poll(team: Team) -> None:
 
 def decision(team: Team) -> None:
     """Book a time, read its record, and call it off."""
-    start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=7)
+    days = 7 + len(team.call("get_plan")["decisions"])  # A day on which no earlier tour has booked anything.
+    start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=days)
     slot = {"label": "Noon", "start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
     request = team.write_room(*DISHES)
     request["lists"][0]["options"] = [{"text": dish, "facts": {"meetings": [slot]}} for dish in DISHES]
@@ -178,10 +179,10 @@ def task(team: Team) -> None:
     room = team.call("open_room", **request)["room_id"]
     [line] = (task["id"] for task in team.call("get_plan")["tasks"] if task["room_id"] == room)
     team.visit("mark_task", line=line, is_done=True)
-    team.call("delete_room", id=room)
 
     added = team.visit("add_task", label=f"Buy {team.prose.make_word()}")
     team.call("mark_task", line=added["id"], is_done=True)
+    team.call("delete_room", id=room)
 
 
 def planning(team: Team) -> None:

@@ -22,12 +22,15 @@ from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, Mess
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import ResultReached, RoomOpened, Submitted, VerdictsGiven
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
-from parley.identity import new_transaction
+from parley.identity import new_transaction, project_address
 from parley.journal import NewEvent, StoredEvent, select
+from parley.ledger import LEDGER_EVENTS, Ledger
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 from parley.system.concurrency import Batcher
+
+_CACHED_LEDGERS = 256
 
 _UNPROJECTED = (
     Recommended,
@@ -80,6 +83,7 @@ class PostgresJournal:
         self._postgres = postgres
         self._clock = clock
         self._appends = Batcher(self._append_batch)
+        self._ledgers: dict[str, tuple[dict[str, str], Ledger]] = {}  # with their entries' stamps, the last used last
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
@@ -356,10 +360,26 @@ class PostgresJournal:
         """
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
-    async def digest_kinds(self, stream: str, kinds: Sequence[type[JournalEvent]]) -> str:
-        """Return a text that changes whenever a stream's event of these classes is appended, redacted or erased."""
-        tags = [kind.get_kind() for kind in kinds]
-        return await self._postgres.fetch_value("digest_of_kinds", stream=stream, kinds=tags)
+    async def read_ledger(self, project: str) -> Ledger:
+        """Return the ledger of a project's plan. That of an unknown project is empty.
+
+        Every chat message needs several plans, so only entries that are new or have been redacted are fetched.
+        """
+        kinds = [kind.get_kind() for kind in LEDGER_EVENTS]
+        stamps = await self._postgres.fetch_value("stamps_of_kinds", stream=project_address(project), kinds=kinds)
+        known, ledger = self._ledgers.get(project, ({}, Ledger(project)))
+        if stamps != known:
+            unchanged = {id for id, stamp in stamps.items() if known.get(id) == stamp}
+            kept = [stored for stored in ledger.entries if str(stored.id) in unchanged]
+            fetched = await self.query_events("events_by_id", ids=list(stamps.keys() - unchanged))
+            entries = sorted([*kept, *select(fetched, *LEDGER_EVENTS)], key=lambda stored: stored.version)
+            ledger = Ledger(project, entries)
+
+        self._ledgers.pop(project, None)
+        self._ledgers[project] = stamps, ledger
+        if len(self._ledgers) > _CACHED_LEDGERS:
+            del self._ledgers[next(iter(self._ledgers))]
+        return ledger
 
     async def list_awaiting_import(self) -> list[StoredEvent]:
         """List open rooms' verdicts and positions that date from an import, and have not been asked for again."""

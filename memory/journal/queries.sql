@@ -86,9 +86,9 @@ SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_pla
 UNION
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true' AND input_version > handled_version;
 
--- A row's `xmin` is the transaction that last wrote it.
--- name: digest_of_kinds
-SELECT md5(coalesce(string_agg(version || ':' || xmin, ' ' ORDER BY version), ''))
+-- By event ID, the transaction that last wrote it. That changes with a redaction.
+-- name: stamps_of_kinds
+SELECT coalesce(jsonb_object_agg(id, xmin::text), '{}')
 FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
 
 -- Those of some projects, and those in which a person is a guest.

@@ -15,7 +15,7 @@ from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.identity import derive_id, new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.ledger import Ledger, read_ledger
+from parley.ledger import Ledger
 from parley.ports import Clock, Journal, Leases
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
@@ -130,7 +130,7 @@ class RoomJournal:
 
     async def read_ledger(self) -> Ledger:
         """Read the plan of the room's project."""
-        return await read_ledger(self._journal, self.history.get_config().question.project)
+        return await self._journal.read_ledger(self.history.get_config().question.project)
 
     def _apply_new(self, events: Sequence[StoredEvent]) -> None:
         """Apply to the history those events that it does not have yet."""

@@ -13,7 +13,6 @@ from memory.notifications.outbox import EventCancellation, FormerAddress, Notifi
 from memory.postgres import Postgres
 from negotiation.shared.state import RoomHistory
 from parley.identity import parse_owner, room_address
-from parley.ledger import read_ledger
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
 from serving.notifications.calendar_events import FeedEvent, list_updates
@@ -70,7 +69,7 @@ class NotificationWorker:
         """Update the notices of the plan, in the projects whose plan has changed or in which it is morning."""
         now = self._settings.clock.now()
         for check in await self._outbox.list_due_checks(now, _MAX_ROOMS_PER_STEP):
-            ledger = await read_ledger(self._journal, check.project)
+            ledger = await self._journal.read_ledger(check.project)
             notices, again_at = derive_notices(ledger, await self._outbox.list_readers(check.project), now)
             await self._outbox.settle_check(check, notices, again_at)
 

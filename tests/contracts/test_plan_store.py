@@ -78,6 +78,19 @@ async def test_an_erased_project_has_no_plan_and_no_facts(trip: Trip, postgres: 
 
 
 @ON_FALKORDB
+async def test_only_new_and_redacted_entries_are_fetched(trip: Trip, postgres: Postgres) -> None:
+    await trip.decide("a", "City?", "Lisbon")
+    first = (await trip.journal.read_ledger("trip")).entries[0]
+    await trip.decide("b", "Month?", "May")
+    assert (await trip.journal.read_ledger("trip")).entries[0] is first
+
+    redact = "UPDATE event SET payload = replace(payload::text, 'Lisbon', 'erased')::jsonb WHERE version = 1"
+    await postgres.run(lambda connection: connection.execute(redact))
+    await trip.decide("c", "Hotel?", "Ritz")
+    assert await trip.list_holding() == ["Ritz", "May", "erased"]
+
+
+@ON_FALKORDB
 async def test_each_of_several_writers_writes_against_the_entries_before_it(trip: Trip) -> None:
     def add_next(plan: ProjectPlan) -> PlanAmended:
         number = str(len(plan.decisions))

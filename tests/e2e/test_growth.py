@@ -1,6 +1,6 @@
 """No operation sends more statements or graph queries, or gets more rows, because its project is older.
 
-Only a plan grows: by one row for each decision.
+Only a plan grows: by one row for each entry of its ledger, which is read whole only to erase a member from it.
 """
 
 import json
@@ -39,7 +39,8 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
             aged = visits[name][f"aged_{count}"]
             # A chat loads at most 200 turns of its session, and the fresh twin's session falls short of that.
             unfilled = 20 if count == "rows" and name.startswith("chat:") else 0
-            if aged > fresh + allowance + unfilled:
+            rewrites_ledger = count == "rows" and name == "erase_person"
+            if aged > fresh + allowance + unfilled and not rewrites_ledger:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
         more_loaded = visits[name]["aged_loaded"] - visits[name]["fresh_loaded"]
         if more_loaded > ALLOWANCE["rows"] and name not in ACTIVATING:

@@ -20,7 +20,6 @@ from parley.errors import VoteError
 from parley.events import JournalEvent
 from parley.events.room import PositionWritten, RoomEvent, VerdictsGiven
 from parley.journal import NewEvent, StoredEvent
-from parley.ledger import read_ledger
 from parley.options import Facts, Meeting, Option, make_option
 from parley.plan import ProjectPlan
 from parley.rooms.config import Mode, RoomConfig
@@ -192,7 +191,7 @@ class RoomHarness:
         return RoomHistory(await self.events())
 
     async def read_plan(self) -> ProjectPlan:
-        return (await read_ledger(self.journal, self.config.question.project)).read(self.clock.now())
+        return (await self.journal.read_ledger(self.config.question.project)).read(self.clock.now())
 
     async def submit(self, command: Command) -> None:
         """Store a submission, or what a command is read as. A closed room may refuse or ignore it."""

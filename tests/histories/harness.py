@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, precondition, run_state_machine_as_test
 
 from parley.journal import NewEvent, StoredEvent
+from parley.ledger import Ledger
 from parley.records import Fence
 from scenarios.volatile_journal import VolatileJournal
 
@@ -40,8 +41,8 @@ class MortalJournal:
         self.read = journal.read
         self.read_room = journal.read_room
 
-    async def read_kinds(self, stream: str, kinds: Any) -> list[StoredEvent]:
-        return await self._journal.read_kinds(stream, kinds)
+    async def read_ledger(self, project: str) -> Ledger:
+        return await self._journal.read_ledger(project)
 
     async def append(
         self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None

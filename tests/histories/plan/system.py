@@ -64,9 +64,6 @@ type Rival = Callable[[], Awaitable[None]]
 class Journal(VolatileJournal):
     """Also does what only Postgres is asked for."""
 
-    async def digest_kinds(self, stream: str, kinds: Sequence[type[JournalEvent]]) -> str:
-        return str([id(stored) for stored in await self.read_kinds(stream, kinds)])
-
     def overwrite(self, stored: StoredEvent) -> None:
         self._streams[stored.stream][stored.version - 1] = self._by_key[stored.stream][stored.key] = stored
 
@@ -107,10 +104,10 @@ class _RacedJournal(MortalJournal):
         self._is_early = is_early
 
     @override
-    async def read_kinds(self, stream: str, kinds: Any) -> Any:
+    async def read_ledger(self, project: str) -> Any:
         if self._rivals and self._is_early:
             await self._rivals.pop()()
-        return await super().read_kinds(stream, kinds)
+        return await super().read_ledger(project)
 
     @override
     async def append(self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None) -> Any:

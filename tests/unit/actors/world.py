@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import Any, cast, override
+from typing import Any, cast
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
@@ -28,7 +28,6 @@ from parley.events import JournalEvent
 from parley.events.project import NoteAdded, PlanAmended
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import NewEvent
-from parley.ledger import Ledger, read_ledger
 from parley.people import Project
 from parley.plan import ProjectPlan
 from parley.ports import ChatModel
@@ -88,14 +87,6 @@ class FakeGraph:
         return len(removed)
 
 
-class _UncachedPlanStore(PlanStore):
-    """Reads its ledgers from a journal in memory."""
-
-    @override
-    async def _load_ledger(self, project: str) -> Ledger:
-        return await read_ledger(self.journal, project)
-
-
 class TwinWorld:
     """People in one project. The scripted `llm` does every job of their twins.
 
@@ -122,7 +113,7 @@ class TwinWorld:
         embedder = CachingEmbedder(remembering_embedder())
         self.memory_store = VolatileMemoryStore(embedder)
         self.graph = FakeGraph()
-        self.plans = _UncachedPlanStore(cast(Any, self.journal), self.clock, cast(Any, self.graph))
+        self.plans = PlanStore(cast(Any, self.journal), self.clock, cast(Any, self.graph))
         self.model = model
         self.dependencies = TwinDependencies(
             journal=self.journal,
