@@ -6,6 +6,7 @@ cluster, `serve run serve_app:app` deploys it.
 
 import gc
 import math
+import sys
 from typing import TYPE_CHECKING, Any
 
 from parley.settings import Settings, load_settings
@@ -69,4 +70,4 @@ def app(_: dict[str, str]) -> "Application":
 if __name__ == "__main__":
     from serving.supervision.supervisor import run
 
-    run(load_settings(), build)
+    run(load_settings(), build, has_funnel="--funnel" in sys.argv)

@@ -5,7 +5,6 @@ Only composition roots call `load_settings()`: serve_app, `parley`, the launcher
 """
 
 import os
-import socket
 from datetime import datetime
 from difflib import get_close_matches
 from pathlib import Path
@@ -85,7 +84,7 @@ class Settings(BaseSettings):
         1.0, ge=0, description="Factor on the pauses after a service fails, between crawled pages and before e-mail"
     )
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="Lowest level that is logged")
-    share: bool = Field(False, description="Serve other devices, with sign-in: the same as `parley serve --share`")
+    share: bool = Field(False, description="Turn on the built-in sign-in, and serve other devices at PARLEY_PUBLIC_URL")
     public_url: str | None = Field(
         None,
         pattern=r"^https?://[A-Za-z0-9.:\[\]_-]+(/[A-Za-z0-9._~/-]*)?$",
@@ -339,16 +338,15 @@ def _is_meant_as_setting(name: str) -> bool:
 
 
 def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
-    """Return the `serve` and `auth` settings for `--share`: sign-in on, and the server's host names allowed.
+    """Return the `serve` and `auth` settings for sharing: sign-in on, and the public address's host allowed.
 
-    It listens on all interfaces, unless a host was set or it is behind a TLS proxy.
+    An address without TLS has no proxy, so the server listens on all interfaces, unless a host was set.
     """
     serve = settings.serve
-    machine = socket.gethostname()
-    names = [urlsplit(settings.public_url).netloc] if settings.public_url else [machine, f"{machine}.local"]
-    host = serve.host if settings.uses_tls or "host" in serve.model_fields_set else "0.0.0.0"
+    address = urlsplit(settings.public_url or "")
+    host = "0.0.0.0" if address.scheme == "http" and "host" not in serve.model_fields_set else serve.host
     return {
-        "serve": serve.replace(host=host, hosts=",".join([*names, serve.hosts])),
+        "serve": serve.replace(host=host, hosts=",".join(filter(None, [address.netloc, serve.hosts]))),
         "auth": settings.auth.replace(issuer=settings.auth.issuer or "local"),
     }
 

@@ -28,17 +28,27 @@ command = partial(app.command, rich_help_panel=PANEL)
 @command()
 def serve(
     browser: Annotated[bool, Option(help="Open the web page when run from a terminal.")] = True,
-    share: Annotated[bool, Option("--share", help="Serve other devices too, with sign-in.")] = False,
+    share: Annotated[
+        bool,
+        Option(
+            "--share",
+            help="Turn on sign-in, and get an HTTPS link through Tailscale Funnel, unless PARLEY_PUBLIC_URL is set.",
+        ),
+    ] = False,
     as_json: Json = False,
 ) -> None:
     """Start the server in the background and print its address."""
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
+    from serving.runtime.funnel import WHAT_TAILSCALE_SEES, find_funnel_url
     from serving.runtime.links import write_link_notice
     from serving.runtime.record import RAY_TOKEN_FILE, find_base_url, find_dashboard
 
     settings = read_settings(share=True) if share else read_settings()
-    server = lifecycle.start_server(settings)
+    has_funnel = share and not settings.public_url
+    if has_funnel:
+        settings = read_settings(share=True, public_url=find_funnel_url())
+    server = lifecycle.start_server(settings, has_funnel=has_funnel)
     auth = lifecycle.fetch_auth(server)
     url = find_base_url(settings) if auth.get("required") else server.url
     setup = issue_sign_in_link(settings, url, None) if auth.get("needs_setup") else None
@@ -57,7 +67,9 @@ def serve(
         token_file = settings.folder / RAY_TOKEN_FILE
         result |= {"ray_dashboard": dashboard, "ray_token_file": token_file}
         lines.append(f"Ray's dashboard is at {dashboard}. It asks for the token in {token_file}.")
-    if settings.share and not settings.uses_tls:
+    if has_funnel:
+        lines.append(WHAT_TAILSCALE_SEES)
+    elif settings.share and settings.public_url and not settings.uses_tls:
         lines.append(_UNENCRYPTED)
     if setup:
         lines.append(f"Open this link to sign in as the operator. Do not pass it on:\n{setup}")

@@ -33,10 +33,13 @@ MAX_START_S = 1800.0
 _STEP_BYTES = 16 * 1024 * 1024
 
 
-def start_server(settings: Settings) -> ServerInfo:
+def start_server(settings: Settings, *, has_funnel: bool = False) -> ServerInfo:
     """Start the server in the background, or find the running one, and wait until it is ready.
 
     Concurrent callers get the same server. One that no longer responds, or has yet to be shared, is replaced.
+
+    Args:
+        has_funnel: A new server opens a Tailscale Funnel, whose address the `settings` must share.
 
     Raises:
         ServerFailed: The server did not start. The message has the reason or the end of the log.
@@ -49,12 +52,12 @@ def start_server(settings: Settings) -> ServerInfo:
         _stop_process(server.identity, within_s=10)  # everything it has accepted is in the journal
         server = None
 
-    server = server or _wait_until_up(settings, _ensure_supervisor(settings))
+    server = server or _wait_until_up(settings, _ensure_supervisor(settings, has_funnel))
     _wait_for_stores(server)
     return server
 
 
-def _ensure_supervisor(settings: Settings) -> ProcessId:
+def _ensure_supervisor(settings: Settings, has_funnel: bool) -> ProcessId:
     """Return the state folder's supervisor process, launching one in the background if there is none."""
     with record.lock_startup(settings):
         if process := find_supervisor(settings):
@@ -65,10 +68,12 @@ def _ensure_supervisor(settings: Settings) -> ProcessId:
             "PARLEY_STATE": str(settings.folder),
             "PYTHONDONTWRITEBYTECODE": "",
             "PARLEY_SHARE": str(settings.share),
+            "PARLEY_PUBLIC_URL": settings.public_url or "",
         }
+        script = REPOSITORY / "serve_app.py"  # `-m` would import from the working directory
         with (settings.folder / record.LOG_FILE).open("ab") as log:
             child = subprocess.Popen(
-                [sys.executable, REPOSITORY / "serve_app.py"],  # `-m` would import from the working directory
+                [sys.executable, script, *(["--funnel"] if has_funnel else [])],
                 env=os.environ | overrides,  # noqa: TID251
                 stdin=subprocess.DEVNULL,
                 stdout=log,
@@ -130,8 +135,8 @@ def _is_responsive(server: ServerInfo) -> bool:
 
 
 def _is_shared(server: ServerInfo, settings: Settings) -> bool:
-    """Return whether a running server listens on the configured host and requires sign-in, as `--share` needs."""
-    return server.url.startswith(f"http://{settings.serve.host}:") and bool(fetch_auth(server).get("required", True))
+    """Return whether a running server has the public address, if there is one, and requires sign-in."""
+    return settings.public_url in (None, server.public_url) and bool(fetch_auth(server).get("required", True))
 
 
 def fetch_auth(server: ServerInfo) -> dict[str, object]:

@@ -8,11 +8,11 @@ from serving.runtime.record import find_base_url
 
 
 def find_link_base(settings: Settings, base_url: str) -> str:
-    """Return the server's shared or public address if it has one, or else the request's `base_url`.
+    """Return the server's public address if it has one, or else the request's `base_url`.
 
     This is for links that are shown to the caller. Never use it for e-mail, since the caller controls `base_url`.
     """
-    return find_base_url(settings) if settings.share or settings.public_url else base_url
+    return find_base_url(settings) if settings.public_url else base_url
 
 
 def write_link_notice(settings: Settings, url: str) -> str:
@@ -24,19 +24,14 @@ def write_link_notice(settings: Settings, url: str) -> str:
 
 def _advise_sharing(settings: Settings) -> str:
     """Say how to remove what keeps this server's links local."""
-    serve = settings.serve
-    if serve.published_locally:
+    if settings.serve.published_locally:
         return "To share a container, follow “Serve over TLS” in `docs/how-to/deploy.md`."
     if settings.public_url:
         return "To share it, remove the setting `PARLEY_PUBLIC_URL`, and run `parley stop` and `parley serve --share`."
-    if "host" in serve.model_fields_set and serve.host != "0.0.0.0":
-        return "To share it, remove the setting `PARLEY_SERVE__HOST`, and run `parley stop` and `parley serve --share`."
-    if settings.share:
-        return "Connect the computer to a network, and get the link again."
     if settings.auth.issuer:
         return "To share it, set `PARLEY_PUBLIC_URL` to your proxy's address, or restart with `parley serve --share`."
     return (
-        "For others on your network, run `parley serve --share`, sign in with the link that it prints, "
+        "For a link that works anywhere, run `parley serve --share`, sign in with the link that it prints, "
         "and copy a new link there. Your twin and your rooms stay."
     )
 

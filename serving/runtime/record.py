@@ -1,8 +1,6 @@
 """The files in the state folder that describe a running server."""
 
 import json
-import socket
-from contextlib import suppress
 from dataclasses import asdict, dataclass
 
 from filelock import BaseFileLock, FileLock
@@ -22,10 +20,11 @@ RAY_PID_FILE = "ray.pid"
 
 @dataclass(frozen=True)
 class ServerInfo:
-    """A running server: its supervisor process and the base URL of its API."""
+    """A running server: its supervisor process, the base URL of its API, and any address at which people open it."""
 
     identity: ProcessId
     url: str
+    public_url: str | None = None
 
 
 def find_server(settings: Settings) -> ServerInfo | None:
@@ -35,7 +34,7 @@ def find_server(settings: Settings) -> ServerInfo | None:
     except (FileNotFoundError, ValueError):
         return None
     identity = ProcessId(info["pid"], info["started"])
-    return ServerInfo(identity, info["url"]) if identity.running else None
+    return ServerInfo(identity, info["url"], info.get("public_url")) if identity.running else None
 
 
 def find_dashboard(settings: Settings) -> str | None:
@@ -49,22 +48,15 @@ def find_base_url(settings: Settings) -> str:
     if settings.public_url:
         return settings.public_url.rstrip("/")
     server = find_server(settings)
-    url = server.url if server else f"http://127.0.0.1:{settings.serve.port}"
-    return url.replace("//0.0.0.0:", f"//{_find_network_address()}:")
-
-
-def _find_network_address() -> str:
-    """Return this machine's address on its default route. Connecting a UDP socket sends nothing."""
-    with suppress(OSError), socket.socket(type=socket.SOCK_DGRAM) as probe:
-        probe.connect(("192.0.2.1", 9))
-        return probe.getsockname()[0]
-    return "127.0.0.1"
+    if server is None:
+        return f"http://127.0.0.1:{settings.serve.port}"
+    return (server.public_url or server.url).replace("//0.0.0.0:", "//127.0.0.1:").rstrip("/")
 
 
 def record_server(settings: Settings, server: ServerInfo) -> None:
     """Publish, atomically, that the server accepts requests."""
     temporary = settings.folder / f"{INFO_FILE}.new"
-    temporary.write_text(json.dumps({**asdict(server.identity), "url": server.url}))
+    temporary.write_text(json.dumps({**asdict(server.identity), "url": server.url, "public_url": server.public_url}))
     temporary.replace(settings.folder / INFO_FILE)
 
 

@@ -26,6 +26,7 @@ from parley.system.processes import ServerFailed, create_short_folder, kill_sess
 from serving.runtime import record
 from serving.runtime.downloads import download_dependencies
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source
+from serving.runtime.funnel import open_funnel
 from serving.runtime.packages import check_packages
 from serving.runtime.ray_node import configure_ray, remove_local_ray
 from serving.supervision.driver import BuildApplication, connect, deploy, run_local_driver
@@ -236,11 +237,14 @@ class _RayCluster(ApiBackend):
         ray.shutdown()
 
 
-def run(settings: Settings, build: BuildApplication) -> NoReturn:
+def run(settings: Settings, build: BuildApplication, *, has_funnel: bool = False) -> NoReturn:
     """Run the server in the foreground until SIGTERM or SIGINT, then exit the process.
 
     The reason for a failed start is logged and written to `server.error`. The embedded stores are left running for
     `lifecycle.stop_server`.
+
+    Args:
+        has_funnel: Publish the server through Tailscale Funnel, if it requires sign-in.
 
     Raises:
         ServerFailed: Another server is using the state folder, or it has another format.
@@ -259,8 +263,11 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a KeyboardInterrupt would wait for the driver process
     try:
         reservation = PortReservation(settings.serve.host, settings.serve.port)
+        url = f"http://{settings.serve.host}:{reservation.port}"
+        if has_funnel and settings.auth.issuer:
+            open_funnel(url)  # only now that no other server can have the port
         backend = _start(settings, build, reservation)
-        record.record_server(settings, record.ServerInfo(process, f"http://{settings.serve.host}:{reservation.port}"))
+        record.record_server(settings, record.ServerInfo(process, url, settings.public_url))
     except Exception as error:
         log.exception("The server failed to start")
         (settings.folder / record.ERROR_FILE).write_text(f"{error}\nSee {settings.folder / record.LOG_FILE}")

@@ -122,7 +122,7 @@ def shared(
     tmp_path_factory: pytest.TempPathFactory, mail: MailServer, llm_endpoint: ScriptedEndpoint
 ) -> Iterator[RunningServer]:
     """A new server with the built-in sign-in, for one module."""
-    settings = {"PARLEY_SHARE": "true", "PARLEY_SERVE__HOST": "127.0.0.1"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
+    settings = {"PARLEY_SHARE": "true"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
     with running_server(tmp_path_factory.mktemp("shared"), **settings, **llm_endpoint.environment) as server:
         yield server
 

@@ -66,8 +66,7 @@ async def test_nodes_with_their_own_folders_accept_each_others_sign_ins(tmp_path
         ({}, "run `parley serve --share`, sign in"),
         ({"serve": {"host": "0.0.0.0", "published_locally": True}}, "Serve over TLS"),
         ({"share": True, "public_url": "http://localhost:8000"}, "remove the setting `PARLEY_PUBLIC_URL`"),
-        ({"share": True, "serve": {"host": "127.0.0.1"}}, "remove the setting `PARLEY_SERVE__HOST`"),
-        ({"share": True}, "Connect the computer to a network"),
+        ({"share": True}, "restart with `parley serve --share`"),
     ],
 )
 def test_a_local_link_names_what_keeps_it_local(settings: dict[str, object], advice: str) -> None:
