@@ -30,7 +30,7 @@ or nobody ("self"). Never guess whose limit or vote stood in a room's way, and k
 own votes. You cannot vote here: cite the "room" for a link.
 If they ask you to interview them, end each reply, also to a secret or a command, with one short, new question: first \
 on what they want from their project and can give to it, then on their limits, then on what they value in group \
-decisions. Ask at most ten."""
+decisions. Ask at most ten, and then say that the last step is to choose how far you may go for them."""
 
 _OWNER_TAGS = """\
 End with tags. The application acts on them and reports what it did, so never say yourself that anything is noted, \

@@ -69,7 +69,7 @@ def overview(team: Team) -> None:
     for name in (
         "get_server", "get_me", "get_health", "get_person", "get_project", "list_projects",
         "list_questions", "list_notices", "list_disclosures", "get_disclosure", "list_context", "list_memories",
-        "list_sessions", "get_ingestion_status", "list_models", "list_releases",
+        "list_sessions", "get_ingestion_status", "list_models", "list_releases", "suggest_questions",
     ):  # fmt: skip
         team.visit(name)
 

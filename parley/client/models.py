@@ -2766,6 +2766,12 @@ class SubmissionOut(Model):
     """Its event ID, or null if it had no effect. It has been counted once the room's phase is `done`."""
 
 
+class SuggestedQuestions(Model):
+    """Questions that a group could decide."""
+
+    questions: list[str]
+
+
 class SummaryOut(Model):
     """The summary after a confirmation or a correction."""
 

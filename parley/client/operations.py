@@ -652,6 +652,13 @@ class Operations:
     ) -> list[models.ListedProposal]:
         """List what has become of the proposals, requests for approval and other rooms of planners, newest first."""
 
+    @operation("GET", "/projects/{id}/suggestions")
+    def suggest_questions(self, id: str) -> models.SuggestedQuestions:
+        """Get questions with which a project could begin. The LLM writes them once for each description.
+
+        There are none without a description or an LLM.
+        """
+
     @operation("POST", "/projects/{id}/tasks")
     def add_task(
         self,

@@ -1,4 +1,4 @@
-"""What a planner does: get a brief, and ask the twins."""
+"""What a planner does: get a brief, ask the twins, and find the first questions."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -10,6 +10,7 @@ from actors.comparison import BriefPoint, BriefQuote, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names
+from negotiation.shared.parsing.suggestions import SUGGEST_QUESTIONS, SuggestedQuestions
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
@@ -312,3 +313,19 @@ def _explain_gaps(member: MemberBrief) -> list[str]:
     elif not (member.left_out or member.list_sources()):
         notes.append("Their twin has nothing to say here yet. They can tell it more, or release a source.")
     return notes
+
+
+@route("GET /projects/{id}/suggestions", errors=[404])
+@operation(in_project("id"))
+async def suggest_questions(services: Services, access: Access, id: Uid) -> SuggestedQuestions:
+    """Get questions with which a project could begin. The LLM writes them once for each description.
+
+    There are none without a description or an LLM.
+    """
+    project = await services.adapters.registry.get_project(id)
+    description = await services.context.store.get_description(id)
+    model = services.adapters.model
+    if not (model and description):
+        return SuggestedQuestions(questions=())
+    with bind_scope(project=id, twin=project.owner):  # All share the owner's cache, which the project's erasures clear.
+        return await SUGGEST_QUESTIONS.run(model, description)

@@ -24,7 +24,7 @@ from serving.auth.rules import is_self
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.services import Services
 
-_STORY_FILE = REPOSITORY / "scenarios/catalogue/team-lunch/scenario.yaml"
+_STORY_FILE = REPOSITORY / "scenarios/catalogue/website/scenario.yaml"
 _TITLE = "Sample"
 
 

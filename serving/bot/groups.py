@@ -27,7 +27,7 @@ LEARN = "Let twins learn from our talk"
 _JOIN: dict[str, BotAction] = {"Join": ("invite",)}
 _WELCOME = (
     "Tap Join to get a twin: an AI that learns what you want in a direct chat, and negotiates for you. "
-    "Then ask here, like this: /decide Where shall we eat on Friday?"
+    "Then ask here, like this: /decide What do we do first, and who does it?"
 )
 _WELCOME_OFFLINE = (
     "No AI model is connected, so every question is a poll. Tap Join to get a twin, which helps to mark your ballots. "

@@ -25,7 +25,7 @@ def demo(
     story: Annotated[
         str | None,
         Argument(
-            help="barbecue (the default), dating-profile (with an LLM), day-out, task-split, team-lunch, "
+            help="barbecue (the default), dating-profile (with an LLM), day-out, task-split, website, "
             "vacation, or a folder."
         ),
     ] = None,

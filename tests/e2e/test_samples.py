@@ -17,8 +17,8 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         entries = client.api.get_profile(felix.uid).stats.entries
         assert own.add_sample(uid) == sample
         assert client.api.get_profile(felix.uid).stats.entries == entries
-        assert "pizza" in own.chat(felix.uid, message=felix.question).answer
-        assert "20" not in own.chat(felix.uid, message="What is your budget for food?").answer
+        assert "blog" in own.chat(felix.uid, message=felix.question).answer
+        assert "120" not in own.chat(felix.uid, message="What is your budget?").answer
 
         client.upload(uid, {"plums.md": "I love plums."}, project=sample.project)
         own.post_message(sample.project, text="I love kites.")
@@ -26,7 +26,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         proposal = client.wait_for_result(room)["debate"]["proposal"]
         own.agree(room, uid, proposal=proposal["id"])
         assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == proposal["headline"]
-        own.wait_for_result(own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4).room_id)
+        own.wait_for_result(own.open_room(project=sample.project, question="Blog or shop?", expected=4).room_id)
         own.add_task(sample.project, label="Buy lemons")
 
         client.wait_for_jobs()

@@ -14,7 +14,7 @@ from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 
 def test_all_bundled_stories_are_covered() -> None:
-    assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "team-lunch", "vacation"]
+    assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "vacation", "website"]
 
 
 def test_a_twin_reports_the_closed_venue(keyless_server: RunningServer, tmp_path: Path) -> None:
@@ -69,7 +69,7 @@ def test_the_tasks_are_split_by_skill(keyless_server: RunningServer, tmp_path: P
 
 
 def test_the_sample_also_runs_as_a_story(keyless_server: RunningServer, tmp_path: Path) -> None:
-    run_and_check("team-lunch", keyless_server.url, tmp_path)
+    run_and_check("website", keyless_server.url, tmp_path)
 
 
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:

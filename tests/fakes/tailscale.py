@@ -6,7 +6,7 @@ import sys
 import threading
 from pathlib import Path
 
-HOST = "laptop.tail1234.ts.net"
+HOST = "laptop.tailnet.example"  # For a name in ts.net, Caddy would ask Tailscale for the certificate.
 _REFUSALS = {
     "port taken": "sending serve config: updating config: listener already exists for port 443",
     "not operator": "sending serve config: Access denied: serve config denied\n\n"

@@ -27,6 +27,7 @@ from ingestion.extraction.appointments import READ_APPOINTMENTS
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROBE_TEXT, PROPOSE, READ_FACTS
 from negotiation.shared.parsing.job import PARSE
+from negotiation.shared.parsing.suggestions import SUGGEST_QUESTIONS
 from parley.chat import Receipt
 from parley.commands import Command
 from parley.llm.job import Job
@@ -49,6 +50,7 @@ TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
 _SAID = "I love sushi, because it is fresh."
 _ANSWERS = {
     "AppointmentReadings": {"free": [1]},
+    "SuggestedQuestions": {"questions": ["What do we cook first?"]},
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
     "Consolidation": {"ends": [{"earlier": 1, "later": 2}]},
     "None": {},
@@ -112,6 +114,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WATCH: (WatchRequest(id="1", project=PROJECT, now=now, plan=ProjectPlan()), profile, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
+        SUGGEST_QUESTIONS: ("We cook together.",),
         PROBE_TEXT: ("I love sushi.",),
         READ_FACTS: (question, PlanSubmitted(title="Dinner", text="We have sushi."), now),
         READ_APPOINTMENTS: ([Busy(start=now, end=now, title=f"Off{aside}")], question.zone),

@@ -31,7 +31,7 @@ def test_each_failure_says_what_to_do_and_leaves_no_server(tmp_path: Path, state
     environment = server_environment(tmp_path / "state", JUNE, SINGLE_PROCESS | path)
     command = [sys.executable, "-m", "serving", "serve", "--share"]
     result = subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)
-    assert result.returncode == 1
+    assert result.returncode == 2
     assert advice in " ".join(result.stderr.split())
     assert find_supervisor(Settings(state=tmp_path / "state")) is None
 

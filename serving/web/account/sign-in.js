@@ -19,6 +19,7 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { openSample } from "../projects/sample.js";
+import { renderDebatePicture } from "../settings/mode.js";
 import { getTimezone, signIn, signOut } from "./session.js";
 
 /** @import { Problem } from "../lib/api.js" */
@@ -53,7 +54,7 @@ export function renderRegistration(create, offersSample, next = "#/profile") {
   };
   return form(
     start,
-    nameField("As your friends know it, and as your chats show it.", true),
+    nameField("As your team knows it, and as your chats show it.", matchMedia("(pointer: fine)").matches),
     questionField("", {
       required: false,
       hint: "You get a link to send around. Leave it empty to set up your twin first.",
@@ -161,7 +162,7 @@ function renderChoices(id, { is_setup, people }) {
   return h(
     ".narrow",
     h("h1", "Your Parley is ready to share"),
-    h("p.lead", "You will manage this server. Everybody else needs an invitation link."),
+    h("p.lead", "Invite your team with a link, and let your twins negotiate. You will manage this server."),
     h(
       ".card.stack",
       known.length
@@ -172,6 +173,7 @@ function renderChoices(id, { is_setup, people }) {
           ]
         : registration,
     ),
+    renderDebatePicture(),
   );
 }
 

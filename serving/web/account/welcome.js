@@ -4,43 +4,27 @@ import { get } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, button, personBadge } from "../lib/widgets.js";
 import { withSearch } from "../lib/people.js";
-import { renderLlmStep } from "../settings/mode.js";
+import { canConnectLlm, renderDebatePicture, renderLlmStep } from "../settings/mode.js";
 import { actAs, createPerson, signOut } from "./session.js";
 import { renderRegistration, renderSignInOptions } from "./sign-in.js";
-
-const STEPS = [
-  [
-    "Ask, and share one link",
-    "Which day, what to cook, who does what. Your friends give a name and mark what works for them.",
-  ],
-  [
-    "Let your twins answer next time",
-    "Each twin learns from its person’s votes, notes and calendar, and shows where it learned each thing.",
-  ],
-  ["Get a result you can check", "See which option won, and why. A decision is final: only a new one changes it."],
-];
 
 /** @param {Session} me */
 export async function welcomeView(me) {
   const llmStep = renderLlmStep(me, await get("/server"));
-  return [
+  const title = llmStep && canConnectLlm(me) ? "Or start without one" : "Start here";
+  return h(
+    ".welcome",
     h(
-      ".columns.welcome",
+      "header",
+      h("h1", "Your twins negotiate. ", h("em", "You decide.")),
       h(
-        "div",
-        h("h1", "Decide together, ", h("em", "without the forty messages.")),
-        h(
-          "p.lead",
-          "Your twin learns what you like and when you are free, and speaks for you when there is something to settle.",
-        ),
+        "p.lead",
+        "Everybody on your project gets a twin: an AI that learns what they want. The twins argue out what to do and who does it, and bring you one proposal.",
       ),
-      h(".stack", llmStep, h(".card.stack", renderFirstStep(me, llmStep ? "Or start without one" : "Start here"))),
     ),
-    h(
-      "ol.grid.steps",
-      STEPS.map(([title, text]) => h("li", h("h3", title), h("p", text))),
-    ),
-  ];
+    renderDebatePicture(),
+    h(".stack", llmStep, h(".card.stack", renderFirstStep(me, title))),
+  );
 }
 
 /** @param {Session} me @param {string} title */

@@ -31,7 +31,7 @@ const MODES = {
  * The form. Nothing is saved until it is submitted.
  * @param {Session} me @param {Place} place @param {string} label @param {Action} onSaved
  */
-async function renderChoice(me, { id, room = "" }, label, onSaved) {
+export async function renderChoice(me, { id, room = "" }, label, onSaved) {
   const address = { uid: me.uid, id };
   const [{ mode, has_chosen }, releases, server] = await Promise.all([
     get("/people/{uid}/projects/{id}/disclosure", address),

@@ -2,7 +2,7 @@
 
 import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, get, path, poll, put } from "../lib/api.js";
-import { findOne, h, redraw } from "../lib/dom.js";
+import { fill, findOne, h, redraw } from "../lib/dom.js";
 import { formatMoment, joinParts } from "../lib/format.js";
 import { renderFaces, isSample } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
@@ -26,7 +26,8 @@ import { renderSampleGuide } from "./sample.js";
 const POLL_SECONDS = 4;
 const LINES_PER_POLL = 100; // A longer plan is loaded less often, since each load has all of it.
 const VISIBLE_WAITING = 3;
-const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Lunch: pizza, sushi or curry?"];
+/** They fit any project, and need no LLM. */
+const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Who does what: research (4 h), first draft (6 h)?"];
 
 /** @param {ViewContext} context */
 export async function projectView(context) {
@@ -58,7 +59,7 @@ export async function projectView(context) {
     redraw(waiting, [news.waiting, busy], () => news.waiting.length > 0 && renderWaiting(news.waiting, busy));
     redraw(members, project, () => renderMembers(me, project, reload));
     redraw(planners, project, () => renderPlanners(me, project, ownsProject(me, project), reload));
-    asking.fit(plan);
+    asking.fit(plan, project.description);
     pollSeconds =
       POLL_SECONDS * (1 + Math.floor(listLines([...plan.decisions, ...plan.history]).length / LINES_PER_POLL));
     planView.update(plan, news);
@@ -165,7 +166,7 @@ function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }, twinsA
   return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, action));
 }
 
-/** Return the `element` and `fit(plan)`: it has examples at first, and shrinks once there is a plan. @param {string} project */
+/** Return the `element` and `fit(plan, description)`: it has examples at first, and shrinks once there is a plan. @param {string} project */
 function createAskBox(project) {
   const question = questionField("");
   const box = findOne(question, "textarea");
@@ -174,17 +175,32 @@ function createAskBox(project) {
     box.value = example;
     box.focus();
   };
+  const choices = actions();
+  /** @param {string[]} questions */
+  const offer = (questions) =>
+    fill(
+      choices,
+      questions.map((example) => button(example, () => tryOut(example), { dir: "auto" })),
+    );
+  let described = "";
+  /** Nothing waits for the LLM, and the general examples stay if it fails. @param {string} description */
+  const suggest = async (description) => {
+    described = description;
+    const suggested = await get("/projects/{id}/suggestions", { id: project }).catch(() => null);
+    if (described === description) offer(suggested?.questions.length ? suggested.questions : EXAMPLES);
+  };
   const examples = h(
     ".stack.examples",
     h("small", "Ask in your own words. Your twins look for what suits everybody, and you decide. For example:"),
-    actions(EXAMPLES.map((example) => button(example, () => tryOut(example)))),
+    offer(EXAMPLES),
   );
   const asking = form((data) => askQuestion(data.get("question"), project), question, h("button.primary", "Continue"));
   const element = h(".stack.ask-box", asking, examples);
-  /** @param {Api.PlanOut} plan */
-  const fit = ({ open, decisions, history }) => {
+  /** @param {Api.PlanOut} plan @param {string} description */
+  const fit = ({ open, decisions, history }, description) => {
     const hasPlan = decisions.length + history.length > 0;
     examples.hidden = hasPlan || open.length > 0 || isSample(project);
+    if (!examples.hidden && description !== described) suggest(description);
     findOne(question, "span").classList.toggle("visually-hidden", hasPlan);
     if (hasPlan) box.placeholder = "What shall we decide?";
   };

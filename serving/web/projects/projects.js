@@ -72,7 +72,10 @@ const renderNoProjects = (me) =>
   h(
     ".card.empty",
     h("h2", "Who do you decide with?"),
-    h("p", "A project is a group with things to decide: a household, a team, friends planning a trip."),
+    h(
+      "p",
+      "A project is a group with things to decide: a team that builds something, a club, friends planning a trip.",
+    ),
     h("p", me.may_create_projects ? "Your first question starts one." : "To join one, ask its owner for the link."),
   );
 

@@ -6,6 +6,7 @@ import { renderMarkdown } from "../lib/markdown.js";
 import { isSample } from "../lib/people.js";
 import { actions, button, field, form, input, openDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { askQuestion } from "../question/ask.js";
+import { renderMissingDebate } from "../settings/mode.js";
 
 /** Add a person's sample, or complete it, and go there. @param {string} uid */
 export async function openSample(uid) {
@@ -18,7 +19,10 @@ export const renderSampleOffer = (me) =>
   h(
     ".card.stack",
     h("h2", "See how it works"),
-    h("p", "Talk to the twins of three invented colleagues, and settle lunch with them. One tap removes it again."),
+    h(
+      "p",
+      "Three invented colleagues are building a website, and each wants something else first. Settle it with their twins. One tap removes it again.",
+    ),
     actions(button("Try a sample project", () => openSample(me.uid))),
   );
 
@@ -28,7 +32,10 @@ export const renderSampleOffer = (me) =>
  */
 export async function renderSampleGuide(me, { id, members }, stopPolling) {
   if (isSample(me.uid)) return null; // The local owner is looking through an invented person’s eyes.
-  const { twins, question } = await get("/people/{uid}/sample", { uid: me.uid });
+  const [{ twins, question }, { model }] = await Promise.all([
+    get("/people/{uid}/sample", { uid: me.uid }),
+    get("/server"),
+  ]);
   const remove = async () => {
     await stopPolling();
     await del("/people/{uid}/sample", { uid: me.uid }).catch((error) => {
@@ -41,7 +48,8 @@ export async function renderSampleGuide(me, { id, members }, stopPolling) {
   const steps = [
     h("p", "Your colleagues are invented. Their twins tell you only what the group may hear."),
     actions(twins.map((twin) => button(`Talk to ${twin.name}`, () => openChat(me, id, twin)))),
-    h("p", `Then let them debate: “${question}”`),
+    h("p", `Then let them ${model ? "debate" : "vote"}: “${question}”`),
+    !model && renderMissingDebate(me),
   ];
   const isComplete = twins.every(({ uid }) => members.includes(uid));
   return h(

@@ -6,6 +6,7 @@ import { slugify } from "../lib/format.js";
 import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { isNamed, renderTitle } from "../room/title.js";
+import { renderMissingDebate } from "../settings/mode.js";
 import { createLineChoice } from "./ends.js";
 import { createListEditor } from "./lists.js";
 import { renderSummary } from "./summary.js";
@@ -37,7 +38,7 @@ let handedOver;
 export const questionField = (text, { required = true, hint } = {}) =>
   field(
     "What shall we decide?",
-    h("textarea", { ...QUESTION_BOX, rows: 2, required, placeholder: "Dinner on Thursday, Friday or Saturday?" }, text),
+    h("textarea", { ...QUESTION_BOX, rows: 2, required, placeholder: "What do we do first?" }, text),
     hint,
   );
 
@@ -80,7 +81,7 @@ export async function askAgainView(context) {
  */
 export async function askView({ me, id, part }, earlier) {
   const view = h(".narrow");
-  const { voting_rules: votingRules } = await get("/server");
+  const server = await get("/server");
   const groups = id
     ? []
     : (await get("/people/{uid}/projects", { uid: me.uid })).filter(({ members }) => members.length > 1);
@@ -164,7 +165,7 @@ export async function askView({ me, id, part }, earlier) {
         renderPreview(
           { me, question, project: id, earlier, names, guests, listed: lists, sharesLink, ends },
           preview,
-          votingRules,
+          server,
           () => showQuestion(question),
         ),
       ),
@@ -188,11 +189,11 @@ async function loadPeople(me, project, earlier) {
   return { names: Object.fromEntries(participants.map((uid) => [uid, names[uid]])), guests: {} };
 }
 
-/** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
+/** @param {Asking} asking @param {Api.PreviewOut} preview @param {Api.ServerOut} server @param {Action} goBack */
 function renderPreview(
   { me, question, project: existing, earlier, names: allNames, guests, listed, sharesLink, ends },
   preview,
-  votingRules,
+  server,
   goBack,
 ) {
   const { title, understanding } = preview;
@@ -248,7 +249,7 @@ function renderPreview(
     field("Title", input("title", { required: true, maxlength: MAX_TITLE, value: title, dir: "auto" })),
     editor.element,
     renderTopics(understanding.topics),
-    renderTerms(names, votingRules, earlier, !existing && field("Name of the project", projectName)),
+    renderTerms(names, server.voting_rules, earlier, !existing && field("Name of the project", projectName)),
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
   const isSecret = Boolean(earlier?.config.is_secret);
@@ -272,6 +273,7 @@ function renderPreview(
     summary,
     fields,
     mode.element,
+    !server.model && renderMissingDebate(me),
     ends.element,
     awaitsMembers &&
       h(

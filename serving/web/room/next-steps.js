@@ -15,12 +15,16 @@ function touchesLimits({ understanding: { topics, period, lists } }) {
   return Boolean(topics.length || period) || facts.some((own) => Object.values(own).flat().length > 0);
 }
 
+/** In doubt, a question has every topic. But nobody eats a task. @param {Room} state */
+const isAboutFood = ({ understanding: { topics, lists } }) =>
+  topics.includes("food") && !lists.some(({ kind }) => kind === "tasks");
+
 /**
  * Whether to ask for limits before anything else. A guest's twin starts without knowing any.
  * @param {Room} state
  */
-export const needsLimitsFirst = ({ is_guest, isParticipant, status, understanding }) =>
-  is_guest && isParticipant && status === "open" && understanding.topics.includes("food");
+export const needsLimitsFirst = (state) =>
+  state.is_guest && state.isParticipant && state.status === "open" && isAboutFood(state);
 
 /** Return the `element`, the offer of `limits`, the `email` card, and `update(state)`, which keeps a half-typed address. */
 export function createNextSteps() {
@@ -40,7 +44,11 @@ export function createNextSteps() {
     limits.classList.toggle("card", needsLimitsFirst(state));
     redraw(limits, isDecided, () => [
       isDecided ? "Not possible for you? Check " : "So that nothing impossible is chosen, check ",
-      h("a", { href: path`#/limits/${room_id}` }, "your allergies, times and budget"),
+      h(
+        "a",
+        { href: path`#/limits/${room_id}` },
+        isAboutFood(state) ? "your allergies, times and budget" : "your times and budget",
+      ),
     ]);
     if (element.hidden) return email.present(false, false);
     if (!config.wait_for_people) return;

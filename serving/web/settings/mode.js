@@ -21,21 +21,54 @@ function describeTrouble({ llm, llm_budget, llm_budget_notice }) {
 /** @param {Session} me */
 export const canConnectLlm = (me) => Boolean(me.owner || (me.operator && me.person));
 
+const WITH_A_KEY =
+  "With a key for an LLM, twins interview their people, understand their notes, and debate until they have a proposal. Without one, Parley is a poll with forms, calendars and search.";
+const PICTURE =
+  "Nadia’s twin wants the shop first, Felix’s the blog, and Wren’s the portfolio. The mediator proposes the portfolio, with a news page and prints to order.";
+
+/** What twins do with an LLM. `make pictures` takes it. */
+export const renderDebatePicture = () =>
+  h(
+    "figure.pictured",
+    h(
+      "picture",
+      h("source", { srcset: "page/pictures/debate-dark.png", media: "(prefers-color-scheme: dark)" }),
+      h("img", { src: "page/pictures/debate-light.png", alt: PICTURE, loading: "lazy" }),
+    ),
+    h(
+      "figcaption",
+      h(
+        "small",
+        "A picture of a debate, which needs an LLM. Here the people are invented, and the words were written by hand.",
+      ),
+    ),
+  );
+
+/** @param {Session} me */
+const renderConnecting = (me) =>
+  canConnectLlm(me)
+    ? h(".actions", h("a.button.primary", { href: "#/settings" }, "Connect an LLM"))
+    : h("small", "Whoever runs this server can connect one.");
+
 /**
- * The operator's first step. There is none for anybody else, or once an LLM is connected.
+ * What a key would add. There is nothing to say once an LLM is connected.
  * @param {Session} me @param {Api.ServerOut} server
  */
 export const renderLlmStep = (me, { model }) =>
-  canConnectLlm(me) &&
   !model &&
   h(
     ".card.notice.stack",
-    h("h2", "First, connect an LLM"),
-    h(
-      "p",
-      "With one, twins understand free text and debate for their people. Without one, Parley is a poll with forms, calendars and search.",
-    ),
-    h(".actions", h("a.button.primary", { href: "#/settings" }, "Connect an LLM")),
+    h("h2", canConnectLlm(me) ? "First, connect an LLM" : "No LLM is connected"),
+    h("p", WITH_A_KEY),
+    renderConnecting(me),
+  );
+
+/** Why a question becomes a poll, on a server without an LLM. @param {Session} me */
+export const renderMissingDebate = (me) =>
+  h(
+    "details",
+    h("summary", "Twins cannot debate here: no LLM is connected"),
+    h(".stack", h("p", WITH_A_KEY), renderDebatePicture(), renderConnecting(me)),
   );
 
 export async function refreshMode() {

@@ -6,6 +6,7 @@ import { fill, findOne, h, navigate, randomId } from "../lib/dom.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
 import { renderAnswer, renderAnswerText } from "./answer.js";
+import { renderInterviewEnd } from "./interview.js";
 import { createScroller } from "./scroller.js";
 import { INTERVIEW, renderTools } from "./tools.js";
 
@@ -31,11 +32,13 @@ export async function chatView({ me, id, signal }) {
   const log = h(".stack", { role: "log" });
   const scroller = createScroller(element, signal);
   const greeting = renderGreeting(me);
+  const interviewEnd = h("div");
 
   /** @param {string} message @returns {ShowAnswer} */
   const addMessage = (message) => {
     const answer = h("article.answer", { "aria-label": "Your twin" });
     greeting.hidden = true;
+    if (message === INTERVIEW) fill(interviewEnd, renderInterviewEnd(me, projects));
     log.append(h(".message", renderTypedText(message)), answer);
     return (content, isBusy = false) => {
       answer.ariaBusy = isBusy ? "true" : null;
@@ -63,8 +66,9 @@ export async function chatView({ me, id, signal }) {
   fill(
     element,
     greeting,
-    isInterview && renderInterviewHint(),
+    isInterview && h("p.lead", "Finish whenever you like. You then choose how far your twin may go."),
     log,
+    interviewEnd,
     renderTools(me, Boolean(model), runTool),
     composer,
   );
@@ -83,9 +87,6 @@ const renderGreeting = (me) =>
     h("h1", `Hello, ${me.name}.`),
     h("p.lead", "I am your twin. Tell me what you like and what never works for you, or ask me something."),
   );
-
-const renderInterviewHint = () =>
-  h("p.lead", "Stop whenever you like. Then ", h("a", { href: "#/profile" }, "check what your twin has learned"), ".");
 
 /**
  * While an answer is being written and the box is empty, the style sheet shows Stop in place of Send.

@@ -87,7 +87,7 @@ def check_strangers(laptop: Laptop) -> None:
     assert f'resource_metadata="{URL}/' in refused.headers["WWW-Authenticate"]
     assert laptop.fetch("/.well-known/oauth-authorization-server").json()["token_endpoint"] == f"{URL}/token"
     assert laptop.fetch("/.well-known/oauth-protected-resource/mcp").json()["resource"] == f"{URL}/mcp"
-    assert laptop.fetch("/server", Origin="https://other.tail1234.ts.net").status_code == 403
+    assert laptop.fetch("/server", Origin="https://other.tailnet.example").status_code == 403
 
     server = find_server(Settings(state=laptop.folder / "state"))
     assert server

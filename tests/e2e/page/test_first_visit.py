@@ -1,11 +1,23 @@
 """The web page without sign-in."""
 
+import os
 import re
+from pathlib import Path
 
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Route, expect
 
-from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.page.tab import PHONE, Tab
+from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.stores import find_tables_holding
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.fakes.scripted.scenario import Call, Json
+
+POSITIONS = {
+    "Nadia": "The shop first. People keep asking to buy our prints.",
+    "Felix": "The blog. That is how new clients find us.",
+    "Wren": "The portfolio. Clients ask to see work.",
+}
+PROPOSAL = "The portfolio first, with a news page and prints to order"
 
 
 def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, client: ApiClient, tab: Tab) -> None:
@@ -47,10 +59,118 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
     tab.press("Talk to Nadia")
     dialog = tab.page.get_by_role("dialog")
     tab.press("Send", dialog)
-    expect(dialog.get_by_role("log")).to_contain_text(re.compile("Loves|Likes|Hates"))
+    expect(dialog.get_by_role("log")).to_contain_text(re.compile("shop|blog|portfolio"))
     tab.check_layout("sample-chat")
     tab.press("Close")
 
     tab.press("Remove the sample")
     tab.expect_text("See how it works")
     assert client.api.list_projects("sam-page") == []
+
+
+def test_the_twins_of_the_sample_debate(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, browser: Browser, tab: Tab
+) -> None:
+    """`make pictures` takes the first screen's picture here. All that the LLM says is written by hand."""
+
+    def write_position(call: Call) -> Json | None:
+        words = POSITIONS.get(call.data["person"])
+        return {"sentences": [words], "used": [1]} if words else None
+
+    llm.play(Scenario(moves=[Move(PROPOSAL)], answers={"Position": write_position}))
+    tab.open_as(client.create_person("sam-debate", "Sam"), f"{server.url}/#/projects")
+    tab.press("Try a sample project")
+    tab.expect_text("Then let them debate")
+    tab.press("Ask this question")
+    tab.press("Ask the group")
+    expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
+    conversation = tab.page.get_by_role("log", name="Conversation")
+    for words in (*POSITIONS.values(), PROPOSAL):
+        expect(conversation).to_contain_text(words)
+
+    if folder := os.environ.get("PARLEY_TEST_PICTURES"):
+        for scheme in ("light", "dark"):
+            with browser.new_context(color_scheme=scheme, device_scale_factor=2) as context:
+                phone = Tab(context.new_page(), None)
+                phone.page.set_viewport_size(PHONE)
+                phone.open_as("sam-debate", tab.page.url)
+                phone.expect_text(POSITIONS["Wren"])
+                pictured = phone.page.get_by_role("log", name="Conversation")
+                pictured.screenshot(path=Path(folder) / f"debate-{scheme}.png", animations="disabled")
+
+
+def test_without_a_key_the_page_shows_what_is_missing(keyless_server: RunningServer, tab: Tab) -> None:
+    picture = tab.page.get_by_alt_text("The mediator proposes")
+    tab.page.goto(keyless_server.url)
+    tab.expect_text("With a key for an LLM, twins interview their people")
+    tab.expect_text("the words were written by hand")
+    assert picture.evaluate("(image) => image.decode().then(() => image.naturalWidth)") > 0
+    tab.check_layout("welcome-keyless")
+
+    tab.type("What is your name?", "Kit")
+    tab.press("Try a sample project")
+    tab.expect_text("Then let them vote")
+    tab.press("Ask this question")
+    tab.expect_text("Is this what you meant?")
+    tab.page.get_by_text("Twins cannot debate here").click()
+    expect(picture).to_be_visible()
+    tab.check_layout("preview-keyless")
+
+
+def test_the_description_suggests_questions_once_and_delays_nothing(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(answers={"SuggestedQuestions": lambda call: {"questions": [f"{call.data['project']} Where?"]}}))
+    members = [client.create_person(uid) for uid in ("bee-owner", "bee-member")]
+    client.api.put_project("bees", title="Bees", description="We keep bees.", members=members)
+    held: list[Route] = []
+    tab.page.route("**/suggestions", lambda route: held.append(route), times=1)
+    tab.open_as(members[1], f"{server.url}/#/projects/bees")
+    tab.press("Shall we meet on Tuesday or Thursday?")
+    wait_for(lambda: tab.page.title() and held, "the page asks for suggestions")[0].continue_()
+    tab.press("We keep bees. Where?")
+    expect(tab.page.get_by_label("What shall we decide?")).to_have_value("We keep bees. Where?")
+    tab.check_layout("suggestions")
+
+    tab.continue_as(members[0], "projects/bees")
+    tab.expect_text("We keep bees. Where?")
+    client.api.put_project("bees", title="Bees", description="We sell honey.", members=members)
+    tab.expect_text("We sell honey. Where?")
+    assert [call.schema for call in llm.calls].count("SuggestedQuestions") == 2
+
+    client.api.put_project("bees", title="Bees", description="", members=members)
+    assert find_tables_holding(server, "honey. Where?") == []
+
+
+def test_a_split_of_tasks_does_not_ask_about_allergies(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    people = keyless_client.create_group("splitting", {"ida": {}, "jon": {}})
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/splitting")
+    tab.press("Who does what: research (4 h), first draft (6 h)?")
+    tab.press("Continue")
+    tab.press("Ask the group")
+    for task in ("Research", "First draft"):
+        tab.mark(task, "Yes")
+    tab.press("Send my answer")
+    tab.expect_text("check your times and budget")
+
+
+def test_the_interview_ends_with_how_far_the_twin_may_go(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(replies={"Interview me": "What do you want from the garden? [chat]"}))
+    uid = client.create_person("interviewee")
+    client.api.put_project("interview-garden", title="The garden", members=[uid])
+    tab.open_as(uid, f"{server.url}/#/chat")
+    tab.press("Interview me")
+    tab.send_message("I love roses.")
+    tab.page.reload()
+    tab.press("Finish the interview")
+    expect(tab.page.get_by_role("radio")).to_have_count(3)
+    tab.check_layout("interview-end")
+    tab.page.get_by_label("Speak, and settle small things").check()
+    tab.press("Save")
+    tab.expect_text("Your twin is ready")
+    tab.check_layout("interview-ready")
+    assert client.api.get_disclosure(uid, "interview-garden").mode == "settle_for_me"

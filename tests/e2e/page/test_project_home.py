@@ -121,8 +121,8 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
     tab.expect_text("Your twin knows nothing yet")
     tab.check_layout("home-empty")
 
-    tab.press("Lunch: pizza, sushi or curry?")
-    expect(tab.page.get_by_role("textbox")).to_have_value("Lunch: pizza, sushi or curry?")
+    tab.press("Shall we meet on Tuesday or Thursday?")
+    expect(tab.page.get_by_role("textbox")).to_have_value("Shall we meet on Tuesday or Thursday?")
     tab.switch_to("Conversation")
     tab.press("Write a message")
     expect(tab.page.get_by_label("Your message")).to_be_focused()

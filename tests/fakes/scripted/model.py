@@ -36,6 +36,7 @@ _FIXED: dict[str | None, object] = {
     "Consolidation": {"ends": [], "repeats": [], "categories": []},
     "ComparedViews": {"points": [], "unrelated": []},
     "EntityResponse": {"texts": []},
+    "SuggestedQuestions": {"questions": []},
     "WatchAnswer": {},
     "Ideas": {"ideas": [], "lacking": [], "group_question": ""},
     "WrittenSearches": {"searches": []},

@@ -47,7 +47,7 @@ def test_service_variables_of_kubernetes_are_no_typos(monkeypatch: pytest.Monkey
 def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PARLEY_SERVE__PORT", "81")
     settings = load_settings(share=True, public_url="http://[fd00::1]:81")
-    assert (settings.auth.issuer, settings.serve.port, settings.serve.hosts) == ("local", 81, "[fd00::1]:81,")
+    assert (settings.auth.issuer, settings.serve.port, settings.serve.hosts) == ("local", 81, "[fd00::1]:81")
 
 
 def test_the_sdk_knows_the_default_model_and_announces_no_shutdown() -> None:

@@ -67,9 +67,7 @@ def test_the_private_words_of_a_default_story_are_in_its_files(name: str) -> Non
 
 
 def test_unknown_story_error_lists_the_stories() -> None:
-    with pytest.raises(
-        ValueError, match="Use one of barbecue, dating-profile, day-out, task-split, team-lunch, vacation"
-    ):
+    with pytest.raises(ValueError, match="Use one of barbecue, dating-profile, day-out, task-split, vacation, website"):
         load_story("picnic")
 
 
