@@ -81,7 +81,7 @@ def _start_client(target: str) -> subprocess.Popen[str]:
         printed += line
 
     client.communicate()
-    is_taken = "listener already exists" in printed
+    is_taken = "already exists" in printed  # The rest of that message differs between versions.
     raise ServerFailed(_PORT_TAKEN if is_taken else f"Tailscale did not open the funnel. It says:\n{printed.strip()}")
 
 

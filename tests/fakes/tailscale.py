@@ -1,4 +1,4 @@
-"""A stand-in for the `tailscale` command. Its words and exit codes are those of version 1.90."""
+"""A stand-in for the `tailscale` command. It follows the output and the source of version 1.90."""
 
 import json
 import os
@@ -8,7 +8,7 @@ from pathlib import Path
 
 HOST = "laptop.tailnet.example"  # For a name in ts.net, Caddy would ask Tailscale for the certificate.
 _REFUSALS = {
-    "port taken": "sending serve config: updating config: listener already exists for port 443",
+    "port taken": "foreground already exists under this port",
     "not operator": "sending serve config: Access denied: serve config denied\n\n"
     "To not require root, use 'sudo tailscale set --operator=$USER' once.",
 }
