@@ -40,7 +40,6 @@ from parley.profile.lines import sort_by_date
 from parley.records import Value
 from parley.rooms.debate import MEDIATOR, Message, MessageKind, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
-from parley.rooms.public_debate import ENDS
 from parley.text.sentences import split_sentences
 
 log = logging.getLogger(__name__)
@@ -205,7 +204,7 @@ class LlmSpeaker(Speaker):
         if not self._may_speak:
             return None
 
-        ends = [ENDS + line for line in self.question.briefing.quote_lines(proposal.resolution.ends)]
+        ends = [f"Ends: {line}" for line in self.question.briefing.quote_lines(proposal.resolution.ends)]
         diff = [f"Its diff:\n{proposal.diff}"] if proposal.diff else []
         setting = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends, *diff])
         write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, self._add_style(setting))

@@ -379,11 +379,12 @@ class RoomView:
     def _view_debate(self, timezone: str | None) -> DebateView:
         return DebateView(Debate(self._history), self.reader, timezone)
 
-    def build_state(self, timezone: str | None = None) -> RoomState:
+    def build_state(self, timezone: str | None = None, named: Sequence[EndedLine] = ()) -> RoomState:
         """Return the room in its API form, with its last result, as far as the reader may see it.
 
         Args:
             timezone: The reader's IANA zone, if it is not the room's.
+            named: The `list_named_lines` in words, for a debate's proposal.
         """
         history = self._history
         shown = self._shown
@@ -394,7 +395,7 @@ class RoomView:
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
 
         debate_view = self._view_debate(timezone) if latest.has_debate else None
-        debate = debate_view.build_state() if debate_view else None
+        debate = debate_view.build_state(named) if debate_view else None
         response, is_asked_again = self._find_response(debate)
         return RoomState(
             room_id=question.room,

@@ -12,11 +12,12 @@ from graph.ontology import Relation
 from graph.plan import build_plan_facts
 from graph.queries import PLAN_FACT_IDS
 from memory.journal.events import PostgresJournal
+from parley.description import format_day
 from parley.errors import PlanConflict, RetrievalError
 from parley.events.project import LedgerEvent
 from parley.identity import new_transaction, project_group
 from parley.ledger import Ledger
-from parley.plan import Decision, ProjectPlan
+from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.ports import Clock, FactGraph
 from parley.records import Fact
 from parley.rooms.public_debate import EndedLine
@@ -114,6 +115,14 @@ class PlanStore:
         return list(dict.fromkeys(line.ended_by or line.room_id for line in found))
 
 
+def _name_line(plan: ProjectPlan, line: PlanLine) -> str:
+    """Return a line's words, or its task as the plan shows it, with the owner and the last day that it has now."""
+    if line.task is None:
+        return line.text
+    terms = [plan.names.get(line.owner or "", "No owner"), f"due {format_day(line.due)}" if line.due else ""]
+    return f"{line.task.label} — {' · '.join(filter(None, terms))}"
+
+
 def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[EndedLine]:
     """Return the lines with these IDs, which a `room` ends or has ended."""
     ended = []
@@ -122,5 +131,7 @@ def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[Ended
             note = _ALREADY_GONE if line.state in ("ended", "done") and line.ended_by != room else ""
             decision = plan.get_decision(line)
             source = line.room_id if decision.has_room else ""
-            ended.append(EndedLine(id=line.id, text=line.text, room_id=source, title=decision.title, note=note))
+            ended.append(
+                EndedLine(id=line.id, text=_name_line(plan, line), room_id=source, title=decision.title, note=note)
+            )
     return ended

@@ -16,8 +16,8 @@ burdens fairly, whoever is readiest to help. Then write its record for the whole
 in the language of the `question`. A hard matter takes at most a page, and a small one half of that.
 
 - `headline`: the decision in one sentence.
-- `decision`: Markdown. What holds from now on, in one clear table where that helps, and then the next steps, each \
-with its owner and date. All that is asked of anybody is here. Each line will be read on its own months later.
+- `decision`: Markdown. What holds from now on, in one clear table where that helps, and then the next steps, in a \
+table of who, what and by when. All that is asked of anybody is here. Each line will be read on its own months later.
 - `explanation`: Markdown under a few `###` headings. Make the case with the facts and figures that decide it, and say \
 where they come from. Give each real alternative, and why not.
 - `concessions`: under one heading, say once, plainly and kindly, who gives up what, if anybody does.

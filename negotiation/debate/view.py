@@ -1,6 +1,6 @@
 """What one reader may see of a debate, and its record. A verdict or a private question is for its person alone."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -20,15 +20,22 @@ from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.shared.ending import count_expected
 from negotiation.shared.reader import Reader, VisibleRoom
-from parley.options import Facts, Option, join_facts
 from parley.rooms.budgets import find_broken_budget
+from parley.rooms.card import CardReader, build_card, repeats_headline
 from parley.rooms.proposals import Proposal, announce
 from parley.rooms.public import DecisionRecord, OwnGuess, OwnPart
-from parley.rooms.public_debate import ENDS, EndedLine, ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
+from parley.rooms.public_debate import (
+    EndedLine,
+    ImpossibleLine,
+    OwnAnswer,
+    ProposalCard,
+    PublicDebate,
+    ShownProposal,
+    TwinView,
+)
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import LimitKind, Verdict
-from parley.text.points import list_points
 
 _UNDECIDED = {
     "all_vetoed": "No proposal was possible for everybody.",
@@ -81,13 +88,21 @@ class DebateView:
             return Proposal(resolution=adopted)
         return posted
 
-    def build_state(self) -> PublicDebate:
-        """Return the proposal, how it stands, and the reader's own part."""
+    def build_state(self, named: Sequence[EndedLine] = ()) -> PublicDebate:
+        """Return the proposal, how it stands, and the reader's own part.
+
+        Args:
+            named: The lines of the plan that any version ends, in words. A room itself has only their IDs.
+        """
         debate = self._debate
         seated = self._question.participants
         is_planner = debate.config.is_plan and self._reader.insider and not self._history.is_sealed
+        own = self._build_own_answer(self._reader.person) if self._reader.person in seated else None
+        named = named or [EndedLine(id=id) for id in dict.fromkeys(self._history.list_named_lines())]
+        plan = () if self._reader.is_guest else named
         return PublicDebate(
-            proposal=self._publish(self.proposal) if self.proposal else None,
+            proposal=self._publish(self.proposal, plan) if self.proposal else None,
+            card=self._build_card(self.proposal, own, plan) if self.proposal else None,
             step=debate.progress.step if not self._history.is_settled else None,
             notice=self._write_notice(),
             has_failed=has_failed(debate),
@@ -95,7 +110,7 @@ class DebateView:
             asks_approval=debate.config.asks_approval,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=count_agreed(debate) if self._reader.insider else 0,
-            you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
+            you=own,
         )
 
     def build_own_part(self) -> OwnPart | None:
@@ -133,12 +148,9 @@ class DebateView:
     def _name_author(self) -> Literal["mediator", "planner"]:
         return "planner" if self._debate.config.is_plan else "mediator"
 
-    def _publish(self, proposal: Proposal) -> ShownProposal:
-        """Convert a proposal, and mark what has changed in it."""
+    def _publish(self, proposal: Proposal, plan: Sequence[EndedLine]) -> ShownProposal:
+        """Convert a proposal, with the lines of the `plan` that it ends."""
         resolution = proposal.resolution
-        earlier = self._find_earlier(proposal)
-        lines = self._list_lines(proposal)
-        before = self._list_lines(earlier) if earlier else lines
         return ShownProposal(
             id=resolution.id,
             version=max(1, len(self._debate.versions)),
@@ -149,23 +161,34 @@ class DebateView:
             diff=proposal.diff,
             facts=resolution.facts.release_tasks(self._question.list_present()),
             fact_lines=tuple(self._question.describe_facts(resolution.facts, self._zone)),
-            stated_facts=tuple(self._question.describe_facts(_select_stated(resolution, self._question.zone))),
             picks=proposal.picks,
-            ends=tuple(EndedLine(id=id) for id in self._list_ends(proposal)),
-            added=tuple(line for line in lines if line not in before),
-            removed=tuple(line for line in before if line not in lines),
+            ends=tuple(line for line in plan if line.id in resolution.ends),
             is_vetoed=self._result.outcome == "all_vetoed",
             is_provisional=bool(self._result.pending),
         )
 
-    def _list_lines(self, proposal: Proposal) -> list[str]:
-        """Return the lines that an agreement names, as the reader is shown them."""
-        lines = proposal.resolution.list_lines(self._question.get_name, self._question.zone, self._zone)
-        return lines + [ENDS + id for id in self._list_ends(proposal)]
+    def _build_card(self, proposal: Proposal, own: OwnAnswer | None, plan: Sequence[EndedLine]) -> ProposalCard:
+        """Lay a proposal out for the reader."""
+        person = self._reader.person
+        missed = [number for number, absent in self._result.absent.items() if person in absent]
+        return build_card(
+            self._question,
+            proposal.resolution,
+            (self._find_earlier(proposal) or proposal).resolution,
+            CardReader(self._zone, person, own, missed, plan),
+            title=self._name_proposal(),
+            notice=self._write_notice(),
+            takes_answers=self._history.status == "open" and not self._history.is_under_review,
+        )
 
-    def _list_ends(self, proposal: Proposal) -> tuple[str, ...]:
-        """Return the IDs of the lines that it ends, unless the reader may not read the project's plan."""
-        return () if self._reader.is_guest else proposal.resolution.ends
+    def _name_proposal(self) -> str:
+        """Return what has become of the proposal or else whose it is, with the number of a revision."""
+        if self._closing:
+            return "Decided" if self._closing.winner else "Not adopted"
+        name = "A planner's proposal" if self._debate.config.is_plan else "Proposal"
+        if self._history.is_under_review:
+            return f"{name}, under review"
+        return f"{name} {len(self._debate.versions)}" if len(self._debate.versions) > 1 else name
 
     def _find_earlier(self, proposal: Proposal) -> Proposal | None:
         """Return the version to compare with: the one that the reader last answered, or else the one before."""
@@ -248,11 +271,12 @@ class DebateView:
         if self.proposal is None:
             return
         lines = dict(enumerate(self._question.list_lines(self.proposal.resolution), 1))
+        headline = 2 if repeats_headline(self.proposal.resolution) else 1  # Then line 2 says the same.
         is_certain: dict[tuple[int, LimitKind], bool] = {}
         for verdict in self._debate.verdicts.values():
             for breach in (*verdict.vetoes, *verdict.doubts):
                 for number in lines.keys() & breach.lines or [1]:
-                    key = (number, breach.kind)
+                    key = (max(number, headline), breach.kind)
                     is_certain[key] = is_certain.get(key, False) or breach in verdict.vetoes
 
         for (number, kind), certain in sorted(is_certain.items()):
@@ -346,16 +370,3 @@ def _name_view(verdict: Verdict) -> TwinView:
     if verdict.is_against:
         return "against"
     return "for" if verdict.is_for else "neutral"
-
-
-def _select_stated(resolution: Option, zone: ZoneInfo) -> Facts:
-    """Return the facts that a line of a resolution states, unless it may omit their times, ingredients or hours."""
-    points = list_points(resolution.details)
-    stated = []
-    for fact, point in zip(resolution.facts.split(), resolution.stated_in, strict=False):
-        has_times = any(not meeting.is_whole_days(zone) for meeting in fact.meetings)
-        hours = [f"{task.hours:g} h" for task in fact.tasks if task.hours]
-        line = points[point - 1] if 0 < point <= len(points) else ""
-        if line and not has_times and not fact.dishes and all(text in line for text in hours):
-            stated.append(fact)
-    return join_facts(stated)

@@ -304,7 +304,7 @@ class RoomHistory:
                     ids += resolution.ends
                 case Submitted(submission=PlanSubmitted(ends=ends)):
                     ids += ends
-        return ids
+        return ids + [id for option in self.list_adopted() for id in option.ends]  # Its post may have been erased.
 
     def list_adopted(self) -> list[Option]:
         """Return all that the room has ever adopted."""

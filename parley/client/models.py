@@ -312,6 +312,24 @@ class Capacity(Model):
     per: Literal["total", "day", "week", "month"] = "total"
 
 
+class CardLine(Model):
+    """One thing that a proposal says, in plain text."""
+
+    heading: str
+    """Show it once, above the lines that share it."""
+    text: str
+    facts: list[str]
+    """What code checks and books of it, in your zone."""
+    is_yours: bool
+    """It is a task, a meeting or a cost of yours."""
+    mark: Literal["kept", "added", "changed", "removed"]
+    """Since you answered."""
+    was: str
+    """If it has changed, the parts that it had instead."""
+    ended: EndedLine | None
+    """Set if it is a line of the project's plan."""
+
+
 class ChallengeOut(Model):
     """The room in which a decision is challenged."""
 
@@ -1013,6 +1031,8 @@ class InvitationOut(Model):
     """That of a poll."""
     proposal: ShownProposal | None = None
     """That of an open debate, if you can join at once. Send its `id` as `agree`."""
+    card: ProposalCard | None = None
+    """How to show that proposal."""
 
 
 class InvitedRoom(Model):
@@ -1970,6 +1990,29 @@ class ProjectionLag(Model):
     """The code of that row's last failure. Details are in the log."""
 
 
+class ProposalCard(Model):
+    """A proposal as you are to read it: all that an agreement names, each thing once. Empty texts do not apply."""
+
+    title: str
+    """What it is and whose, such as “Proposal 2” or “A planner's proposal”."""
+    notice: str
+    """Why it is not firm."""
+    headline: CardLine
+    lines: list[CardLine]
+    text: str
+    """The `headline` and the `lines` as plain text."""
+    changes: list[str]
+    """Since you last answered, or else since the last version."""
+    caution: str
+    """That you have answered another version, and what still holds."""
+    warning: str
+    """That your twin is against it. `you.reasons` says why."""
+    receipt: str
+    """How you or your twin have answered this version."""
+    buttons: list[Literal["agree", "object", "delegate"]]
+    """The answers that you can give."""
+
+
 class ProposalStatus(Model):
     """A question's outcome and visible votes at one point in time."""
 
@@ -2024,6 +2067,8 @@ class PublicDebate(Model):
     """Where a debate stands."""
 
     proposal: ShownProposal | None
+    card: ProposalCard | None
+    """How to show the proposal."""
     step: Literal["positions", "replies", "proposal", "check", "objections"] | None
     """What the twins and the mediator are doing, while a pass runs."""
     notice: str
@@ -2423,6 +2468,8 @@ class RoomReport(Model):
     """What a debate is at, while it is `counting`."""
     proposal: ShownProposal | None
     """That of a debate or a planner."""
+    changes: list[str]
+    """Since you answered, or else since its last version."""
     agreed: int
     """How many have agreed to it in person."""
     objections: list[ReportedMessage]
@@ -2673,16 +2720,10 @@ class ShownProposal(Model):
     facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""
-    stated_facts: list[str]
-    """Those `fact_lines` that only repeat a line of the `decision`."""
     picks: list[str]
     """The labels of the listed options that it takes."""
     ends: list[EndedLine]
     """The lines of the project's plan that end with its adoption."""
-    added: list[str]
-    """Its new lines since you last answered, or else since the last version."""
-    removed: list[str]
-    """The lines that have gone since then."""
     is_vetoed: bool
     """It is not possible for somebody."""
     is_provisional: bool

@@ -1,5 +1,7 @@
 """What readers get of a debate. `negotiation.debate.view` builds these types field by field."""
 
+from collections.abc import Iterable
+from itertools import groupby
 from typing import Literal
 
 from pydantic import Field
@@ -12,9 +14,9 @@ from parley.rooms.verdicts import LimitKind
 
 DebateResponse = Literal["none", "agreed", "objected", "delegated", "settled"]
 TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
+CardButton = Literal["agree", "object", "delegate"]
 
-ENDS = "Ends: "
-"""Begins a line of the plan among a proposal's changes. A room follows it by the ID, and its server by the words."""
+_MARKS = {"added": "New: ", "changed": "Changed: "}
 
 
 class EndedLine(Public):
@@ -44,13 +46,58 @@ class ShownProposal(Public):
     diff: str = Field(default="", description="The change that a planner's decision sums up, if any. Plain text.")
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
-    stated_facts: tuple[str, ...] = Field(description="Those `fact_lines` that only repeat a line of the `decision`.")
     picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
     ends: tuple[EndedLine, ...] = Field(description="The lines of the project's plan that end with its adoption.")
-    added: tuple[str, ...] = Field(description="Its new lines since you last answered, or else since the last version.")
-    removed: tuple[str, ...] = Field(description="The lines that have gone since then.")
     is_vetoed: bool = Field(description="It is not possible for somebody.")
     is_provisional: bool = Field(description="It may not be possible for somebody.")
+
+
+class CardLine(Public):
+    """One thing that a proposal says, in plain text."""
+
+    heading: str = Field(default="", description="Show it once, above the lines that share it.")
+    text: str
+    facts: tuple[str, ...] = Field(default=(), description="What code checks and books of it, in your zone.")
+    is_yours: bool = Field(default=False, description="It is a task, a meeting or a cost of yours.")
+    mark: Literal["kept", "added", "changed", "removed"] = Field(default="kept", description="Since you answered.")
+    was: str = Field(default="", description="If it has changed, the parts that it had instead.")
+    ended: EndedLine | None = Field(default=None, description="Set if it is a line of the project's plan.")
+
+    def list_parts(self) -> list[str]:
+        """Return all that it says: its heading, its words and its facts."""
+        return [self.heading, self.text, *self.facts]
+
+    def describe(self) -> str:
+        """Return it for below its heading, as in "Changed: Book the flat — Ana · 3 h (was: Ben · 3 h)"."""
+        words = self.ended.describe() if self.ended else " — ".join([self.text, *self.facts])
+        was = f" (was: {self.was})" if self.was else ""
+        return f"{_MARKS.get(self.mark, '')}{'For you: ' if self.is_yours else ''}{words}{was}"
+
+    def quote(self) -> str:
+        """Return it for an excerpt, in which only its heading would say that it ends or has gone."""
+        if self.ended or self.mark == "removed":
+            return f"{self.heading}: {self.replace(mark='kept').describe()}"
+        return self.describe()
+
+
+def group_lines(lines: Iterable[CardLine]) -> list[tuple[str, list[CardLine]]]:
+    """Return each run of lines with the heading that they share, which may be empty."""
+    return [(heading, list(section)) for heading, section in groupby(lines, lambda line: line.heading)]
+
+
+class ProposalCard(Public):
+    """A proposal as you are to read it: all that an agreement names, each thing once. Empty texts do not apply."""
+
+    title: str = Field(description="What it is and whose, such as “Proposal 2” or “A planner's proposal”.")
+    notice: str = Field(description="Why it is not firm.")
+    headline: CardLine
+    lines: tuple[CardLine, ...]
+    text: str = Field(description="The `headline` and the `lines` as plain text.")
+    changes: tuple[str, ...] = Field(description="Since you last answered, or else since the last version.")
+    caution: str = Field(default="", description="That you have answered another version, and what still holds.")
+    warning: str = Field(default="", description="That your twin is against it. `you.reasons` says why.")
+    receipt: str = Field(default="", description="How you or your twin have answered this version.")
+    buttons: tuple[CardButton, ...] = Field(default=(), description="The answers that you can give.")
 
 
 class ImpossibleLine(Public):
@@ -85,6 +132,7 @@ class PublicDebate(Public):
     """Where a debate stands."""
 
     proposal: ShownProposal | None
+    card: ProposalCard | None = Field(description="How to show the proposal.")
     step: Step | None = Field(description="What the twins and the mediator are doing, while a pass runs.")
     notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
     has_failed: bool = Field(description="No proposal came about. The organiser can try again.")

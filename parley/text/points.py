@@ -1,6 +1,8 @@
 """Split Markdown into points of plain text, each of which can be read without the others."""
 
 from functools import lru_cache
+from itertools import zip_longest
+from typing import NamedTuple
 
 from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode
@@ -12,13 +14,32 @@ _MAX_DEPTH = 20  # of emphasis, which the parser does not limit
 _MAX_CHARS = 100_000  # of all points, each of which repeats its heading
 
 
-@lru_cache(maxsize=4096)  # A plan is derived anew for each reader.
+class Point(NamedTuple):
+    """A line, which is one cell, or a table's row with its `columns`. `number` is that of a list's item, as in "2."."""
+
+    cells: tuple[str, ...]
+    columns: tuple[str, ...] = ()
+    heading: str = ""
+    number: str = ""
+
+    def describe(self) -> str:
+        """Return it after its heading, with a row as in "Task: Hosting; Who: Ana"."""
+        cells = zip_longest(self.columns, self.cells)
+        return self.heading + "; ".join(f"{column}: {cell}" if column else cell for column, cell in cells if cell)
+
+
 def list_points(markdown: str) -> tuple[str, ...]:
+    """Return each of `read_points` as a text that can be read on its own."""
+    return tuple(point.describe() for point in read_points(markdown))
+
+
+@lru_cache(maxsize=4096)  # A plan is derived anew for each reader.
+def read_points(markdown: str) -> tuple[Point, ...]:
     """Return each line of a paragraph or a list, and each row of a table, in order.
 
     A heading is no point: it is put before those under it, as in "Ana: Hosting". So is the line that introduces a list
-    or a table, if it is bold or ends with a colon. A cell gets its column's name. Markdown that is nested too deeply,
-    or whose points would be far too long, is read as plain lines.
+    or a table, if it is bold or ends with a colon. Markdown that is nested too deeply, or whose
+    points would be far too long, is read as plain lines.
     """
     tokens = _MARKDOWN.parse(markdown)
     is_deep = any(inline.level > _MAX_DEPTH for token in tokens for inline in token.children or ())
@@ -31,10 +52,10 @@ def list_points(markdown: str) -> tuple[str, ...]:
         elif not _is_introduction(block):
             before = block.previous_sibling
             prefix = heading + (_make_prefix(before) if before and _is_introduction(before) else "")
-            points += [prefix + line.strip() for line in _list_lines(block) if line.strip()]
+            points += [point._replace(heading=prefix) for point in _read_block(block) if any(point.cells)]
 
-    if is_deep or sum(map(len, points)) > _MAX_CHARS:
-        points = [line.strip() for line in markdown.splitlines() if line.strip()]
+    if is_deep or sum(len(point.describe()) for point in points) > _MAX_CHARS:
+        points = [Point((line.strip(),)) for line in markdown.splitlines() if line.strip()]
     return tuple(points)
 
 
@@ -67,20 +88,18 @@ def _make_prefix(block: SyntaxTreeNode) -> str:
     return _flatten(block).rstrip(":.") + ": "
 
 
-def _list_lines(node: SyntaxTreeNode) -> list[str]:
-    """Return the lines of a block, with each row of a table as in "Task: Hosting; Who: Ana"."""
+def _read_block(node: SyntaxTreeNode) -> list[Point]:
+    """Return the lines and rows of a block, without their heading."""
     if node.type in ("paragraph", "heading", "fence", "code_block"):
-        return _flatten(node).splitlines()
-    if node.type != "table":
-        return [line for child in node.children for line in _list_lines(child)]
+        return [Point((line.strip(),)) for line in _flatten(node).splitlines()]
+    if node.type == "table":
+        columns, *rows = (tuple(map(_flatten, row.children)) for row in node.walk() if row.type == "tr")
+        return [Point(row, columns) for row in rows]
 
-    columns, *rows = (list(map(_flatten, row.children)) for row in node.walk() if row.type == "tr")
-    return [_describe_row(columns, row) for row in rows]
-
-
-def _describe_row(columns: list[str], row: list[str]) -> str:
-    cells = zip(columns, row, strict=True)
-    return "; ".join(f"{column}: {cell}" if column else cell for column, cell in cells if cell)
+    points = [point for child in node.children for point in _read_block(child)]
+    if points and node.type == "list_item" and node.info:
+        points[0] = points[0]._replace(number=node.info + node.markup)
+    return points
 
 
 def _flatten(node: SyntaxTreeNode) -> str:

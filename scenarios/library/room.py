@@ -22,7 +22,7 @@ from parley.cost import PricedCost, sum_costs
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess, RecordSection
-from parley.rooms.public_debate import ImpossibleLine, ShownProposal
+from parley.rooms.public_debate import ImpossibleLine, ProposalCard, ShownProposal
 from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
 from parley.rooms.verdicts import Verdict
@@ -43,6 +43,7 @@ class Decision:
     Attributes:
         winner: The adopted proposal's headline, or the label of a poll's leading option. Otherwise None.
         proposal: A debate's text, with its `headline`, `decision`, `explanation` and `facts`, if there is one.
+        card: That text as people are shown it. Its `changes` are those since the last version.
         debate: What the twins, the mediator and the people said, as plain text.
         record: The decision, its reasons and how firm it is, as Markdown.
         verdicts: By name, each twin's sealed verdict on the proposal, with its `rating`, `vetoes` and `doubts`.
@@ -56,6 +57,7 @@ class Decision:
 
     winner: str | None
     proposal: ShownProposal | None
+    card: ProposalCard | None
     debate: str
     record: str
     verdicts: dict[str, Verdict]
@@ -412,6 +414,7 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
     return Decision(
         winner=state.winner,
         proposal=proposal,
+        card=state.debate.card if state.debate else None,
         debate="\n".join(message.describe() for message in state.conversation),
         record=format_markdown(record),
         verdicts=_collect_verdicts(history),

@@ -14,7 +14,7 @@ from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Turnout
-from parley.rooms.public_debate import ShownProposal
+from parley.rooms.public_debate import ProposalCard, ShownProposal
 from parley.rooms.public_poll import BallotSection
 from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
@@ -132,6 +132,7 @@ class InvitationOut(Schema):
     proposal: ShownProposal | None = Field(
         default=None, description="That of an open debate, if you can join at once. Send its `id` as `agree`."
     )
+    card: ProposalCard | None = Field(default=None, description="How to show that proposal.")
 
 
 _WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
@@ -253,7 +254,10 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
         invitation.notice = "The group sees how many have agreed."
         has_account = person or services.settings.auth.issuer in (None, LOCAL_ISSUER)  # Or the link gives them one.
         if has_account and view.status == "open" and not (invitation.needs_approval or config.is_under_review):
-            invitation.proposal = _present_proposal(view, person)
+            debate = view.show_to(Reader(person, insider=True, is_guest=True)).build_state().debate
+            if debate and debate.card:
+                invitation.proposal = debate.proposal
+                invitation.card = debate.card.replace(changes=())  # A link shows no earlier version.
         return invitation
 
     invitation.secret = config.is_secret
@@ -263,12 +267,6 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
         predicted = await predict_verdicts(services, person, view.own.build_ballot_question())
     invitation.ballot = view.own.fill_ballot(predicted)
     return invitation
-
-
-def _present_proposal(view: RoomView, person: str | None) -> ShownProposal | None:
-    """Return the proposal as a guest would read it, without what has changed in it."""
-    debate = view.show_to(Reader(person, insider=True, is_guest=True)).build_state().debate
-    return debate.proposal.replace(added=(), removed=()) if debate and debate.proposal else None
 
 
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:

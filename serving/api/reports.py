@@ -109,6 +109,7 @@ class RoomReport(Public):
 
     step: Step | None = Field(default=None, description="What a debate is at, while it is `counting`.")
     proposal: ShownProposal | None = Field(default=None, description="That of a debate or a planner.")
+    changes: tuple[str, ...] = Field(default=(), description="Since you answered, or else since its last version.")
     agreed: int = Field(default=0, description="How many have agreed to it in person.")
     objections: tuple[ReportedMessage, ...] = Field(default=(), description="What was said in reply to it.")
     impossible: tuple[ImpossibleLine, ...] = Field(default=(), description="A planner's lines that break a limit.")
@@ -198,6 +199,7 @@ def _report_room(state: RoomState) -> RoomReport:
         report = report.replace(
             step=debate.step,
             proposal=debate.proposal,
+            changes=debate.card.changes if debate.card else (),
             agreed=debate.agreed,
             objections=_list_objections(state.conversation),
             impossible=debate.impossible,

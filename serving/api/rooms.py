@@ -33,7 +33,7 @@ from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomCon
 from parley.rooms.debate import Step
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.public import RecordSection
-from parley.rooms.public_debate import ENDS, EndedLine, OwnAnswer, ShownProposal
+from parley.rooms.public_debate import EndedLine, OwnAnswer
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
@@ -455,7 +455,7 @@ async def get_room_details(
     if view.reader.person and view.reader.person in view.config.question.participants:
         timezone = (await services.adapters.registry.get_person(view.reader.person)).timezone
 
-    state = view.build_state(timezone)
+    state = await build_room_state(view, services, timezone)
     state.you.may_manage = await access.manages_room(id)
     if state.you.may_manage:
         state.you.may_delete = not view.config.has_planner or await access.owns_project(state.project)
@@ -465,12 +465,6 @@ async def get_room_details(
     state.you.may_reopen = not as_of and view.can_reopen and (state.you.may_manage or takes_part)
     if state.debate and not (access.caller.owner or _is_opener(view.config, access)):
         state.debate = state.debate.replace(impossible=())  # Who knows the members could tell whose limit it is.
-    if state.debate and state.debate.proposal:
-        proposal = await name_ended(state.debate.proposal, state.project, id, services)
-        state.debate = state.debate.replace(proposal=proposal)
-    if state.poll and state.poll.ends:
-        ends = await name_lines(state.project, [line.id for line in state.poll.ends], id, services)
-        state.poll = state.poll.replace(ends=ends)
     if as_of:
         return state
 
@@ -494,17 +488,13 @@ async def get_room_details(
     return state
 
 
-async def name_ended(proposal: ShownProposal, project: str, room: str, services: Services) -> ShownProposal:
-    """Put into words the lines of the plan that a room's proposal ends, also where that has changed."""
-    if not (proposal.ends or any(line.startswith(ENDS) for line in proposal.removed)):
-        return proposal
-    plan = await services.adapters.plans.load(project)
-    words = {ENDS + id: ENDS + line.text for id, line in plan.lines.items()}
-    return proposal.replace(
-        ends=list_ended(plan, [line.id for line in proposal.ends], room),
-        added=[words.get(line, line) for line in proposal.added],
-        removed=[words.get(line, line) for line in proposal.removed],
-    )
+async def build_room_state(view: RoomView, services: Services, timezone: str | None = None) -> RoomState:
+    """Return a room's state, with the lines of the plan that it ends in words. The room has only their IDs."""
+    named = await name_lines(view.config.question.project, view.list_named_lines(), view.id, services)
+    state = view.build_state(timezone, named)
+    if state.poll and state.poll.ends:
+        state.poll = state.poll.replace(ends=named)
+    return state
 
 
 async def name_lines(project: str, ids: Sequence[str], room: str, services: Services) -> list[EndedLine]:
@@ -700,9 +690,8 @@ async def list_room_tasks(
 @operation(in_room("id"))
 async def get_record_markdown(services: Services, access: Access, id: Uid) -> str:
     """Get a room's decision record as Markdown."""
-    state = (await load_room(id, services, access)).build_state()
-    proposal = state.debate and state.debate.proposal
-    ends = await name_lines(state.project, [line.id for line in proposal.ends], id, services) if proposal else []
+    state = await build_room_state(await load_room(id, services, access), services)
+    ends = state.debate.proposal.ends if state.debate and state.debate.proposal else ()
     record = state.record.replace(byline=f"{state.record.byline} {await name_zone(state, services)}")
     if not ends:
         return format_markdown(record)

@@ -14,18 +14,18 @@ from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
 from parley.rooms.public import PublicMessage
-from parley.rooms.public_debate import EndedLine, OwnAnswer, PublicDebate, ShownProposal
+from parley.rooms.public_debate import EndedLine, OwnAnswer, ProposalCard, ShownProposal, group_lines
 from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.reports import describe_votes
 from serving.api.room_setup import name_zone
-from serving.api.rooms import get_room_details, list_rooms, name_ended, name_lines
+from serving.api.rooms import build_room_state, get_room_details, list_rooms
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal, Incoming
 from serving.bot.screen import BotAction, Card, Screen
-from serving.bot.text import Block, Markdown, Titled, list_excerpts, list_lines
+from serving.bot.text import Block, Markdown, Titled, list_lines
 from serving.notifications.content import describe_wait
 from serving.notifications.settling import load_spared
 
@@ -45,10 +45,6 @@ _WAITS_FOR_ALL = (
 _HOW_TO_SPEAK = "If your twin has said nothing here, what do you think? Reply to this, and begin with /tell."
 _HOW_TO_CHECK_GUESS = "To confirm, replace or withdraw your twin's guess, send me /status in our direct chat."
 _DELEGATE = "Leave it to my twin"
-_TWIN_VIEWS = {
-    "against": "Your twin is against this.",
-    "impossible": "Your twin thinks that it is not possible for you.",
-}
 
 
 async def show_room(bot: ChatBot, chat: str, room: str) -> None:
@@ -58,7 +54,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     if not _is_put_to_all(view):
         return
 
-    state = view.build_state()
+    state = await build_room_state(view, bot.services)
     group = await bot.get_group(chat)
     screen = bot.open_screen(chat, thread=await bot.store.find_thread(chat, room))
     if placeholder := await _find_placeholder(bot, chat, view):
@@ -122,10 +118,9 @@ async def show_status(member: BotMember, update: Incoming) -> str:
     for room in await member.call(list_rooms, person=member.uid):
         if room.status == "open" and (state := await _find_own_state(member, room.room_id)):
             card = Card([state.title, *_describe_poll(state)])
-            if state.debate and (proposal := state.debate.proposal):
-                blocks: list[Block] = [Titled(f"{_name_proposal(proposal)}: {proposal.headline}", state.record.count)]
-                blocks += _describe_settling(state.debate.you)
-                card = Card([state.title, *blocks], _list_answer_buttons(room.room_id, proposal))
+            if state.debate and (proposal := state.debate.proposal) and (shown := state.debate.card):
+                headline = Titled(f"{shown.title}: {shown.headline.text}", state.record.count)
+                card = Card([state.title, headline, shown.receipt], _list_answer_buttons(room.room_id, proposal))
             cards[f"{update.id} {room.room_id}"] = _add_own_position(card, state)
     await member.screen.show("status", cards)
     return "" if cards else "No question is open."
@@ -185,7 +180,7 @@ async def _build_cards(
     debate = Card(_describe_debate(bot, state), on_reply=on_reply)
     zone = await name_zone(state, bot.services)
     if zone and is_direct:
-        zone += " Those under “Facts”, “For you” and on your ballot are in your own time zone."
+        zone += " Those after a dash, under “For you” and on your ballot are in your own time zone."
     proposal = {key: _add_note(card, zone) for key, card in proposal.items()}
 
     cards = {}
@@ -282,17 +277,16 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     """
     on_reply: BotAction = ("comment", state.room_id)
     if state.poll:
-        ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
         ballot = present_ballot(view)
         has_zones = bool(await name_zone(state, bot.services))
         options = list_lines("Options", [_name_option(row, with_times=has_zones) for row in ballot.rows])
-        blocks = [*([options] if options and state.status == "open" else _describe_poll(state))]
-        blocks.append(_strike_out(ends, state.poll.ends_heading))
+        blocks = [state.title, *([options] if options and state.status == "open" else _describe_poll(state))]
+        blocks.append(_strike_out(state.poll.ends, state.poll.ends_heading))
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
         how = "Tap each option that suits you, and then Done. Your twin then marks the others. " if buttons else ""
         advice = f"{how}{view.config.poll_notice} Your full ballot is in your direct chat with me."
-    elif state.debate and (proposal := state.debate.proposal):
-        blocks = _describe_proposal(state.debate, await name_ended(proposal, state.project, view.id, bot.services))
+    elif state.debate and (proposal := state.debate.proposal) and state.debate.card:
+        blocks = _format_proposal(state.title, state.debate.card, proposal)
         on_reply = ("comment", state.room_id, proposal.id)
         buttons = _list_answer_buttons(state.room_id, proposal)
         advice = bot.spell(_TAPS_ARE_SEEN) if bot.messenger.shows_taps else ""
@@ -304,29 +298,29 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         describe_wait(deadline, view.config.question.timezone) if deadline else "",
         bot.spell(_WAITS_FOR_ALL) if view.config.expected else "",
     ]
-    return Card([state.title, *blocks, *(notes if state.status == "open" else ())], buttons, on_reply)
+    return Card([*blocks, *(notes if state.status == "open" else ())], buttons, on_reply)
 
 
-def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
-    """Describe all that an agreement names, and how it stands. A planner's words are shown as typed.
-
-    Unlike the page, it repeats the facts that a line states: the two may differ, and a group has no "For you".
-    """
+def _format_proposal(room: str, card: ProposalCard, proposal: ShownProposal) -> list[Block]:
+    """Format all that an agreement names, below the title of its `room`."""
     return [
-        Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
-        Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
-        list_lines("Facts", proposal.fact_lines),
-        _strike_out(proposal.ends),
+        *_format_card(room, card),
         Titled("The change in detail", proposal.diff) if proposal.diff else "",
         "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]
 
 
-def _name_proposal(proposal: ShownProposal) -> str:
-    return "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
+def _format_card(room: str, card: ProposalCard) -> list[Block]:
+    """Format a card's headline and lines. The title of its `room` is left out if the headline begins with it."""
+    blocks: list[Block] = ["" if card.headline.text.startswith(room.removesuffix("…")) else room]
+    blocks.append(Titled(f"{card.title}: {card.headline.describe()}", card.notice))
+    for heading, lines in group_lines(card.lines):
+        is_struck = bool(lines[0].ended) != (lines[0].mark == "removed")
+        blocks.append(list_lines(heading, [line.describe() for line in lines], "s" if is_struck else ""))
+    return blocks
 
 
-def _strike_out(ended: Sequence[EndedLine], heading: str = "This ends") -> Block:
+def _strike_out(ended: Sequence[EndedLine], heading: str) -> Block:
     return list_lines(heading, [line.describe() for line in ended], "s")
 
 
@@ -369,9 +363,10 @@ def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
 
 async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -> Card:
     """Build a closed room's result with its calendar file. It has only what no withdrawal takes away."""
-    blocks: list[Block] = [Titled(state.record.headline)]
-    if state.winner and state.debate and (proposal := state.debate.proposal):
-        blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision)]
+    blocks: list[Block] = [state.title, Titled(state.record.headline)]
+    if state.winner and state.debate and (card := state.debate.card):
+        holding = [line for line in card.lines if not line.ended]
+        blocks = _format_card(state.title, card.replace(lines=holding, notice=""))  # The count has the notice.
 
     buttons: dict[str, BotAction] = {}
     if not state.is_final and state.debate and state.debate.proposal and not state.debate.is_under_review:
@@ -382,7 +377,7 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
     with suppress(RequestError):  # It has no time.
         file = ChatFile("decision.ics", await get_room_calendar(bot.services, bot.authorise(OWNER), state.room_id))
     return Card(
-        [state.title, *blocks, _describe_own_facts(state) if state.winner else "", state.record.count],
+        [*blocks, _describe_own_facts(state) if state.winner else "", state.record.count],
         buttons,
         on_reply=on_reply,
         file=file,
@@ -397,13 +392,8 @@ def _offer_challenge(state: RoomState) -> dict[str, BotAction]:
 
 async def build_own_card(member: BotMember, state: RoomState) -> Card:
     """Build the proposal or the poll with a participant's own part. It has no text if there is nothing to answer."""
-    if state.debate and state.debate.you and (proposal := state.debate.proposal):
-        blocks = [
-            state.title,
-            *_describe_own_answer(state.debate.you, proposal),
-            *_describe_proposal(state.debate, proposal),
-            _describe_own_facts(state, known=proposal.fact_lines),
-        ]
+    if (debate := state.debate) and debate.you and debate.card and (proposal := debate.proposal):
+        blocks = [*_format_proposal(state.title, debate.card, proposal), *_format_own_part(debate.card, debate.you)]
         return Card(blocks, _list_answer_buttons(state.room_id, proposal), ("remark", state.room_id, proposal.id))
     return await _build_ballot(member, state, has_options=True)
 
@@ -413,13 +403,16 @@ async def _build_private_card(member: BotMember, state: RoomState) -> Card:
     if buttons := _offer_challenge(state):
         missed = Titled(state.title, "This was decided without your answer: see the group chat.")
         return Card([missed, _describe_own_facts(state)], buttons, is_past=not _has_just_closed(member.bot, state))
-    if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
-        warnings = list(_describe_own_answer(state.debate.you, proposal))
-        own_facts = _describe_own_facts(state, known=proposal.fact_lines)
-        heading = Titled(state.title, f"{_name_proposal(proposal)}: see the group chat.")
-        blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
-        buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}
-        return Card(blocks, buttons, ("remark", state.room_id, proposal.id))
+    if state.status == "open" and (debate := state.debate) and debate.you and debate.card and debate.proposal:
+        card = debate.card
+        has_objection = card.caution and debate.you.response == "objected"
+        if not (has_objection or card.warning or debate.you.response == "settled"):
+            return Card([])
+        heading = Titled(state.title, f"{card.title}: see the group chat.")
+        changes = list_lines("What changed", card.changes if card.caution else ())
+        buttons = _list_answer_buttons(state.room_id, debate.proposal)
+        on_reply: BotAction = ("remark", state.room_id, debate.proposal.id)
+        return Card([heading, *_format_own_part(card, debate.you), changes], buttons, on_reply)
     return await _build_ballot(member, state, has_options=state.config.is_secret)
 
 
@@ -442,29 +435,15 @@ async def _build_ballot(member: BotMember, state: RoomState, *, has_options: boo
     return Card(blocks, buttons, ("mark_ballot", room, *ballot.option_ids))
 
 
-def _describe_own_facts(state: RoomState, known: Sequence[str] = ()) -> Block:
-    """Describe the reader's hours, costs and tasks, unless they are `known`. A group has none."""
-    lines = [line for line in state.you.for_you if line not in known]
-    return Titled("For you", "\n".join(lines)) if lines else ""
+def _describe_own_facts(state: RoomState) -> Block:
+    """Describe the hours, costs and tasks that a decision gives the reader. A group has none."""
+    return Titled("For you", "\n".join(state.you.for_you)) if state.you.for_you else ""
 
 
-def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
-    """Yield what has changed since the reader objected, and why their twin is against it or has agreed."""
-    if own.is_asked_again and own.response == "objected":
-        yield Titled("Changed since you objected", "Your objection holds until you answer again.")
-        for heading, lines in (("New", proposal.added), ("Dropped", proposal.removed)):
-            if lines:
-                yield list_excerpts(heading, lines)
-    if own.twin in _TWIN_VIEWS:
-        yield Titled(_TWIN_VIEWS[own.twin], "\n".join(own.reasons))
-    yield from _describe_settling(own)
-
-
-def _describe_settling(own: OwnAnswer | None) -> Iterator[Block]:
-    """Yield that the reader's twin has agreed for them, if it has."""
-    if own and own.response == "settled":
-        sure = f"It was {own.sure} % sure that you would not mind, which the group does not see. You can still answer."
-        yield Titled("Your twin has agreed for you", sure)
+def _format_own_part(card: ProposalCard, own: OwnAnswer) -> list[Block]:
+    """Format what only the reader sees. Their own tap has had its reply, so only their twin's gets a receipt."""
+    warning = Titled(card.warning, "\n".join(own.reasons)) if card.warning else ""
+    return [card.caution, warning, card.receipt if own.response == "settled" else ""]
 
 
 def _describe_ballot(ballot: OwnBallot, *, with_times: bool) -> list[Block]:

@@ -44,17 +44,6 @@ def list_lines(title: str, lines: Sequence[str], tag: str = "") -> Block:
     return Titled(title, "\n".join(f"• {line}" for line in lines), tag) if lines else ""
 
 
-def list_excerpts(heading: str, lines: Iterable[str]) -> Markdown:
-    """List single lines of Markdown. A row is split here, because the parser knows it only within its table."""
-    items = [f"*{heading}*"]
-    for line in lines:
-        cells = [cell.strip() for cell in line.split("|") if cell.strip(" :-")]
-        text = " · ".join(cells).removeprefix("- ").removeprefix("* ")
-        if text:
-            items.append(f"- {text}")
-    return Markdown("\n".join(items))
-
-
 def format_messages(blocks: Iterable[Block], limit: int) -> list[Outgoing]:
     """Join paragraphs into messages of at most `limit` UTF-16 code units. Empty paragraphs are left out."""
     rest = []  # Single characters, so that a cut anywhere leaves well-formed HTML.

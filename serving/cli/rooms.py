@@ -73,9 +73,12 @@ def describe_message(message: "models.PublicMessage") -> str:
 
 def describe_room(room: "models.RoomState") -> Iterator[str]:
     """Yield the lines to print of a room: its record, the reader's own part, and any deadline."""
-    yield from filter(None, (room.record.headline, room.record.count))
-    if room.record.text:
-        yield f"\n{room.record.text}"
+    if room.debate and room.debate.proposal and (card := room.debate.card):
+        count = room.record.count.removeprefix(card.notice).strip()
+        parts = [f"{card.title}: {card.text}", card.notice, count, room.debate.proposal.explanation]
+        yield "\n\n".join(filter(None, parts))
+    else:
+        yield from filter(None, (room.record.headline, room.record.count))
     for section in room.record.sections:
         yield from _write_section(section.title, section.lines)
     yield from _describe_debate(room)
@@ -108,16 +111,11 @@ def describe_question(question: "Question") -> Iterator[str]:
 
 
 def _describe_debate(room: "models.RoomState") -> Iterator[str]:
-    """Yield what stands beside a debate's record: facts, changes, a planner's review, and the reader's own part."""
+    """Yield what stands beside a debate's record: a planner's review, and the reader's own part."""
     debate = room.debate
     if debate is None:
         return
 
-    if proposal := debate.proposal:
-        yield from _write_section("Facts", proposal.fact_lines)
-        yield from _write_ended("This ends", proposal.ends, "from")
-        changes = [*(f"Gone: {line}" for line in proposal.removed), *(f"New: {line}" for line in proposal.added)]
-        yield from _write_section("Changes", changes if room.status == "open" else ())
     for title, is_certain in ("Not possible for somebody", True), ("Perhaps not possible", False):
         lines = [f"{line.text} (limit: {line.kind})" for line in debate.impossible if line.is_certain == is_certain]
         yield from _write_section(title, lines)
@@ -125,14 +123,11 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
         yield "\nNobody has been told yet. Next: `parley proposal revise` or `parley proposal put`."
 
     if debate.you:
-        yield from _write_section("For you", room.you.for_you)
-        yield from _write_section("Your twin is against it (only you see this)", debate.you.reasons)
-        if debate.you.is_asked_again and debate.you.response == "objected":
-            yield "\nThis has changed since you objected. Your objection holds until you answer again."
-        if debate.you.response == "settled":
-            yield f"\nYour twin has agreed for you. It was {debate.you.sure} % sure, which only you see."
-        if debate.you.notice:
-            yield f"\n{debate.you.notice}"
+        yield from _write_section("For you", room.you.for_you if room.status == "closed" else ())
+        card = debate.card
+        notes = [card.caution, card.receipt, card.warning] if card else []
+        yield from (f"\n{note}" for note in (*notes, debate.you.notice) if note)
+        yield from _write_section("What your twin has against it (not shown to the group)", debate.you.reasons)
         for question in debate.you.questions:
             yield ""
             yield from describe_question(question)

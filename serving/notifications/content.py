@@ -22,7 +22,6 @@ from parley.identity import sanitize_title
 from parley.options import Option
 from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.records import Value
-from parley.rooms.public_debate import ENDS
 from parley.rooms.summary import Closing
 from parley.schedule import span_days
 from serving.notifications.digests import SettledDecision, list_settled
@@ -76,7 +75,7 @@ _MAY_CHALLENGE = (
     "You did not answer in person, so you can challenge this: within a week of reading this notice, "
     "and before its first meeting."
 )
-_MAX_CHANGED_LINES = 5
+_MAX_CARD_LINES = 8
 _MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
     "message": ("New comments", "Somebody has commented on this decision."),
@@ -234,35 +233,24 @@ def _describe_challenge(plan: ProjectPlan, room: str) -> list[str]:
 
 def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str) -> tuple[str, str] | None:
     """Return the heading and the text for an open debate's proposal or question. None if there is none any more."""
-    view = DebateView(Debate(history), Reader(person, insider=True), timezone)
-    debate = view.build_state()
+    debate = DebateView(Debate(history), Reader(person, insider=True), timezone).build_state()
     questions = debate.you.questions if debate.you else ()
     if kind == "question" and questions:
         return "Question for you", "The group does not see this question. Your answer could change the proposal."
     if kind == "question":
         return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
-    if view.proposal is None or debate.proposal is None or debate.you is None:
+    if debate.card is None or debate.you is None:
         return None
 
-    lines = [debate.proposal.headline]
-    if debate.you.is_asked_again:
-        lines += _list_changes("New", [line for line in debate.proposal.added if line != debate.proposal.headline])
-        lines += _list_changes("Dropped", debate.proposal.removed)
-    if ends := debate.proposal.ends:
-        lines.append(f"It ends {len(ends)} of the lines of the project's plan.")
-    question = history.get_config().question
-    own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
-    lines += [f"For you: {line}" for line in own]
+    # Nobody agrees from here, so it is an excerpt.
+    card = debate.card
+    news = [line for line in card.lines if line.is_yours or line.ended or line.mark != "kept"]
+    news.sort(key=lambda line: not line.is_yours)
+    lines = [line.quote() for line in (card.headline, *news[:_MAX_CARD_LINES])]
+    if omitted := news[_MAX_CARD_LINES:]:
+        lines.append(f"And {len(omitted)} more.")
     lines.append(describe_wait(find_deadline(history), timezone))
-    return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
-
-
-def _list_changes(heading: str, lines: Sequence[str]) -> list[str]:
-    """Return the first of a proposal's changed lines, each after the heading, and how many more there are."""
-    lines = list(dict.fromkeys("it ends a line of the plan." if line.startswith(ENDS) else line for line in lines))
-    listed = [f"{heading}: {line.removeprefix('- ')}" for line in lines[:_MAX_CHANGED_LINES]]
-    omitted = len(lines) - len(listed)
-    return [*listed, f"{heading}: {omitted} more."] if omitted else listed
+    return "Changed since you answered" if card.caution else card.title, "\n".join(lines)
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:

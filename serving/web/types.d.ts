@@ -31,7 +31,7 @@ declare global {
   }
 
   /** A debate that has a proposal, and one in which the reader can answer it. */
-  type Proposed = Api.PublicDebate & { proposal: Api.ShownProposal };
+  type Proposed = Api.PublicDebate & { proposal: Api.ShownProposal; card: Api.ProposalCard };
   type Answerable = Proposed & { you: Api.OwnAnswer };
 
   /** An open chat. */

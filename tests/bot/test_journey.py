@@ -98,7 +98,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club, limit_b
     assert first.id not in [seen.id for seen in cleo.read(group)]
     ana.say(group, "/close", see(ana, group, "Asked by Ana").id)
     be_told(ana, direct[ana.id], "to the proposal that it would adopt")
-    see(ben, direct[ben.id], "Your objection holds until you answer again.", "Leave it to my twin")
+    see(ben, direct[ben.id], "Your objection holds until you agree", "Leave it to my twin")
     tap(ana, group, "Agree to proposal 2")
     tap(ben, direct[ben.id], "Agree to proposal 2")
     be_told(ben, direct[ben.id], "You have agreed")

@@ -48,7 +48,7 @@ def test_a_room_that_the_group_may_not_read_is_in_the_direct_chat_until_its_pers
     proposal = see(ana, of_ana, "harbour bar", "Agree")
     wait_for(lambda: "harbour" not in ben.dump(group), "the room leaves the group")
     assert "time zone" not in proposal.text
-    assert "For you" not in proposal.text  # It would repeat the facts.
+    assert proposal.text.count("For you") == proposal.text.count("12 June 2026") == 1
     tap(ben, of_ben, "Agree")
     be_told(ben, of_ben, "You have agreed")
     ana.say(of_ana, "/close", proposal.id)

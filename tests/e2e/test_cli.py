@@ -64,7 +64,7 @@ def test_a_debate_is_shown_and_answered(
     llm.play(Scenario(moves=[first, Move("Pizza at one", when="too early")]))
 
     asked = parley("decide 'Lunch: pizza or sushi?' --project lunch --wait", with_notes=True)
-    assert re.search("Eva's twin:\n  I love pizza.*The mediator:\n  Pizza at noon.*Lunch: 9 EUR", asked, re.DOTALL)
+    assert re.search("Eva's twin:\n  I love pizza.*The mediator:\n  Pizza at noon.*Lunch — 9 EUR", asked, re.DOTALL)
     assert "fetch" not in asked
     [room] = re.findall(r"#/rooms/(\w+)", asked)
 
@@ -77,7 +77,7 @@ def test_a_debate_is_shown_and_answered(
     assert "This is not possible for somebody." in shown
     assert "too early" not in shown
 
-    assert "- New: Pizza at one" in parley(f"propose {room}")
+    assert "Proposal 2: Pizza at one" in parley(f"propose {room}")
     assert "Pizza at one" in parley(f"agree {eva} {room}", 1)
     assert "1 of 2 have answered" in parley(f"agree {eva} {room}")
     assert "2 of 2 agreed" in parley(f"agree {finn} {room}")
@@ -142,7 +142,7 @@ def test_a_debate_is_closed_on_the_proposal_that_was_shown(
     client.api.wait_for_result(room)
 
     monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
-    assert "- Crisps" in parley(f"close {room}", 1)
+    assert "Proposal: Crisps\n" in parley(f"close {room}", 1)
     assert "The proposal has changed" in parley(f"close {room} --proposal another", 2)
     assert "Nobody agreed to this wording in person" in parley(f"close {room}")
 

@@ -54,7 +54,8 @@ def test_an_objection_leads_to_a_revision_to_which_all_agree(
 
     client.api.request_pass(room)
     revised = read(client, room, ben).proposal
-    assert (revised.version, revised.added[0], revised.removed[0]) == (2, "Bowling", "Karaoke")
+    assert (revised.version, revised.headline) == (2, "Bowling")
+    assert read(client, room).changes == ["New: Bowling", "Dropped: Karaoke"]
     with pytest.raises(Problem, match="has changed"):
         client.api.agree(room, ana, proposal=own.proposal.id)
     for person in (ana, ben, cleo):

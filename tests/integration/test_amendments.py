@@ -241,12 +241,13 @@ async def test_a_change_of_what_ends_is_a_new_version_and_is_shown_in_words(team
     versions = [propose("We rest.", ends=ends) for ends in ([ids[MONDAYS]], [ids[ONLINE]], [])]
     await team.open(team.configure("new"), *versions)
     await team.send("new", Object("ana", "Not that one."), RequestPass(None, is_organiser=True))
-    second = await team.read("new")
-    assert (second.version, second.added, second.removed) == (2, (f"Ends: {ONLINE}",), (f"Ends: {MONDAYS}",))
+    second = (await get_room_details(*team.calls, "new")).debate
+    assert second.proposal.version == 2
+    assert second.card.changes == (f"This ends: {ONLINE} (from “day”)", f"No longer ends: {MONDAYS} (from “day”)")
 
     await team.send("new", Object("ana", "Nor that."), RequestPass(None, is_organiser=True))
-    third = await team.read("new")
-    assert (third.ends, third.removed) == ((), (f"Ends: {ONLINE}",))
+    third = (await get_room_details(*team.calls, "new")).debate
+    assert (third.proposal.ends, third.card.changes) == ((), (f"No longer ends: {ONLINE} (from “day”)",))
 
 
 async def test_the_organiser_cannot_remove_a_member_whose_decision_the_proposal_ends(team: Team) -> None:

@@ -5,7 +5,7 @@ import pytest
 
 from parley.chat import OptionCard, Receipt
 from parley.rooms.outcomes import Question
-from parley.rooms.public_debate import EndedLine
+from parley.rooms.public_debate import CardLine, EndedLine, ProposalCard
 from serving.api.chat import TurnOut
 from serving.api.project_plan import PlanDecision, PlanOut
 from serving.bot import groups, inbox, plan, room_cards
@@ -71,19 +71,22 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
     assert bool(card.blocks) == is_named
 
 
-async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_that_an_agreement_names() -> None:
-    proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="It is warm.")
-    proposal.configure_mock(fact_lines=["Lamb", "Pay: Ben"], stated_facts=["Pay: Ben"])
-    proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")], diff="")
-    proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
-    debate = Mock(proposal=proposal, notice="Provisional.", you=Mock(response="objected"))
-    state = Mock(title="Lunch", debate=debate, you=Mock(for_you=[]))
+async def test_a_proposal_is_its_card_as_typed_with_what_ends_struck_out() -> None:
+    lines = [
+        CardLine(text="[Ben]: pays", facts=["9 EUR"], is_yours=True),
+        CardLine(text="Lamb", mark="added"),
+        CardLine(heading="This ends", text="No meat", ended=EndedLine(id="a", text="No meat")),
+        CardLine(heading="Dropped", text="Nuts", mark="removed"),
+    ]
+    shown = {"title": "Proposal 2", "notice": "Provisional.", "caution": "It has changed.", "text": "", "changes": ()}
+    card = ProposalCard(headline=CardLine(text="Grill"), lines=lines, **shown)
+    proposal = Mock(version=2, explanation="It is warm.", diff="")
+    state = Mock(title="Lunch", debate=Mock(proposal=proposal, card=card))
     [message] = format_messages((await room_cards.build_own_card(Mock(), state)).blocks, 4000)
-    assert message.text.replace("\n\n", "\n") == (
-        "Lunch\nChanged since you objected\nYour objection holds until you answer again.\n"
-        "New\n• Lamb · Ben\nDropped\n• Nuts\n"
-        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\n• Pay: Ben\nThis ends\n• No meat\n"
-        "The reasons are at the end of the debate above."
+    assert message.html.replace("\n\n", "\n") == (
+        "Lunch\n<b>Proposal 2: Grill</b>\nProvisional.\n• For you: [Ben]: pays — 9 EUR\n• New: Lamb\n"
+        "<b>This ends</b>\n<s>• No meat</s>\n<b>Dropped</b>\n<s>• Nuts</s>\n"
+        "The reasons are at the end of the debate above.\nIt has changed."
     )
     state.configure_mock(question="Lunch?", conversation=[], people=Mock(names={}))
     assert format_messages(room_cards._describe_debate(Mock(), state), 4000)[0].text == "Lunch?\n\nIt is warm."
@@ -112,7 +115,7 @@ async def test_only_an_answer_in_its_room_ends_the_request_for_an_objection(answ
 
 
 def test_ended_lines_are_struck_out() -> None:
-    [message] = format_messages([room_cards._strike_out([EndedLine(id="a", text="Tea <at> 5")])], 4000)
+    [message] = format_messages([room_cards._strike_out([EndedLine(id="a", text="Tea <at> 5")], "This ends")], 4000)
     assert message.html == "<b>This ends</b>\n<s>• Tea &lt;at&gt; 5</s>"
 
 

@@ -113,9 +113,9 @@ function renderJoinForm(me, token, invitation) {
   };
   /** @param {Api.InvitationOut} current */
   const show = (current) => {
-    const { ballot: sections, notice, secret, timezone } = current;
+    const { ballot: sections, notice, secret, timezone, card } = current;
     proposal = current.proposal;
-    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
+    fill(proposed, proposal && card && [h("p.kicker", card.title), renderProposal(card, proposal)]);
     ballot.show({ sections, notice, secret }, timezone ?? getTimezone());
   };
   /** @param {string} name */

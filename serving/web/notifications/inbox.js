@@ -5,15 +5,10 @@ import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
-import { renderProposal } from "../room/proposal.js";
-import {
-  describeStanding,
-  isAwaited,
-  mayAnswer,
-  renderCautions,
-  renderOwnNotice,
-  renderResponse,
-} from "../room/response.js";
+import { linkRoom } from "../plan/lines.js";
+import { renderCautions, renderProposal } from "../room/proposal.js";
+import { mayAnswer, renderOwnNotice, renderResponse } from "../room/response.js";
+import { isTakenFrom } from "../room/title.js";
 import { renderDigest } from "./digest.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
@@ -104,7 +99,7 @@ async function loadProposed(me, notifications) {
   // One that cannot be loaded stays in the list of notifications.
   const loads = await Promise.allSettled(ids.map((id) => get("/rooms/{id}/details", { id, person })));
   const rooms = loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : []));
-  return rooms.filter(mayAnswer).filter((room) => isAwaited(room.debate.you));
+  return rooms.filter(mayAnswer).filter(({ debate }) => !debate.card.receipt);
 }
 
 /**
@@ -113,14 +108,19 @@ async function loadProposed(me, notifications) {
  */
 function renderProposed(me, room) {
   const { room_id, title, debate } = room;
+  const { card } = debate;
   const reload = () => markRead(me, { room_id }).then(() => navigate());
   return h(
     ".card.stack.question.notice.proposal-card",
     { role: "group", "aria-label": `Proposal: ${title}` },
-    h("a", { href: path`#/rooms/${room_id}` }, title),
-    describeStanding(debate) && h("p.standing.fair", debate.notice),
-    renderCautions(debate),
-    renderProposal(debate.proposal, room.you.for_you),
+    h(
+      ".spread",
+      h("p.kicker", card.title),
+      linkRoom(room_id, isTakenFrom(title, card.headline.text) ? "Open the room" : title),
+    ),
+    card.notice && h("p.standing.fair", card.notice),
+    renderCautions(card, debate.you),
+    renderProposal(card, debate.proposal),
     renderResponse(room, me.uid, reload),
     renderOwnNotice(debate.you),
   );

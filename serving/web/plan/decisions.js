@@ -4,6 +4,7 @@ import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { formatDate, formatDay, formatShortDay, joinParts } from "../lib/format.js";
 import { actions, button, field, fold, openFormDialog, select, tag, toast } from "../lib/widgets.js";
+import { isTakenFrom } from "../room/title.js";
 import { renderChallenge } from "./challenge.js";
 import { linkRoom, nameDecision, renderLine } from "./lines.js";
 
@@ -47,9 +48,12 @@ function renderDecision(decision, isUnfolded, reading) {
   const { room_id, has_room, title, headline, is_firm, backing, decided_on, lines } = decision;
   const points = lines.filter((line) => !isTask(line));
   const facts = joinParts(formatShortDay(decided_on), backing);
+  // A planner’s intention is its own title.
+  const isOneLine = lines.length === 1 && isTakenFrom(title, points[0]?.text);
+  const name = isUnfolded && has_room && !isOneLine ? linkRoom(room_id, title) : title;
   const heading = h(
     ".actions",
-    h("h3", { dir: "auto" }, isUnfolded && has_room ? linkRoom(room_id, title) : title),
+    h("h3", { dir: "auto", class: isOneLine && "visually-hidden" }, name),
     !is_firm && tag("Not firm", "fair"),
   );
   const items = points.map((line) => h("li", renderPoint(line, reading)));
@@ -58,7 +62,7 @@ function renderDecision(decision, isUnfolded, reading) {
     h("ul.points", items),
     renderChallenge({ ...decision, project: reading.project }, reading.uid),
   ];
-  if (isUnfolded) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
+  if (isUnfolded || isOneLine) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
   const summary = h("summary", h("div", heading, h("small", facts)));
   return h("li.decision", { "aria-label": title }, h("details", { id: `decision-${room_id}` }, summary, body));
 }

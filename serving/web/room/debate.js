@@ -68,7 +68,7 @@ export function createDebate(first, onComment) {
     const proposal = debate?.proposal;
     const post = conversation.findLast(({ kind, text }) => kind === "proposal" && text === proposal?.headline);
     const showsChanges = post && !(status === "open" && debate?.you?.is_asked_again); // Then the proposal has them.
-    redraw(changes, showsChanges && proposal, () => showsChanges && proposal && renderChanges(proposal));
+    redraw(changes, showsChanges && debate?.card, () => showsChanges && debate?.card && renderChanges(debate.card));
     if (post) log.querySelector(`#message-${post.id} .speech`)?.append(changes);
   };
   return { element, belowMessages, update };

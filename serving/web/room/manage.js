@@ -145,12 +145,12 @@ function describeClosing(debate) {
   const standIn = "Twins stand in for those who have not answered.";
   const told = "Everybody is told the result, and a chosen time is booked.";
   if (!debate) return h("p", `${standIn} ${told}`);
-  const { proposal, notice } = debate;
-  if (!proposal) return h("p", `${notice} If you close it without a proposal, nothing is decided.`);
+  const { proposal, card, notice } = debate;
+  if (!proposal || !card) return h("p", `${notice} If you close it without a proposal, nothing is decided.`);
   const rule = "This is adopted as it stands if it is possible for all, and more are for it than against it.";
   const veto = "If you close it while that veto stands, nothing is decided.";
   return [
-    h(".stack.inset", renderProposal(proposal)),
+    h(".stack.inset", renderProposal(card, proposal)),
     notice && h("p.standing.fair", notice),
     h("p", proposal.is_vetoed ? veto : `${rule} ${standIn} ${told}`),
   ];

@@ -1,9 +1,10 @@
 // A debate's proposal as people read it: in its room, in the inbox and on an invitation.
 
 import { h } from "../lib/dom.js";
-import { dropMarkup, renderMarkdown } from "../lib/markdown.js";
+import { dropMarkup } from "../lib/markdown.js";
+import { linkAddresses } from "../lib/typed-text.js";
 import { tag } from "../lib/widgets.js";
-import { renderEnded } from "../plan/lines.js";
+import { linkRoom } from "../plan/lines.js";
 
 /** @type {Record<Api.ImpossibleLine["kind"], string>} */
 const LIMITS = {
@@ -18,31 +19,57 @@ const LIMITS = {
 /** @param {string} text */
 const renderItem = (text) => h("li", { dir: "auto" }, text);
 
-/** A planner writes one point on a line. Only its bullet is taken for markup. @param {string} text */
-function renderPoints(text) {
-  const lines = text.split("\n").filter((line) => line.trim());
-  const points = lines.map((line) => line.replace(/^\s*[-*•] +/, ""));
-  return h("ul.facts", points.map(renderItem));
+/** @type {Partial<Record<Api.CardLine["mark"], string>>} */
+const MARKS = { added: "New", changed: "Changed" };
+
+/** The element for a line’s words. To drop the end of a line keeps that line. @param {Api.CardLine} line */
+function chooseElement({ mark, ended }) {
+  if (Boolean(ended) !== (mark === "removed")) return "del";
+  return mark in MARKS ? "ins" : "span";
+}
+
+/** What follows a line’s words. @param {Api.CardLine} line */
+const renderNotes = ({ facts, was, ended }) => [
+  facts.map((fact) => h("small", { dir: "auto" }, fact)),
+  was && h("small", { dir: "auto" }, "Was: ", h("del", was)),
+  ended?.note && h("small.line-note", ended.note),
+  ended?.room_id && h("small", "Decided in ", linkRoom(ended.room_id, ended.title)),
+];
+
+/** @param {Api.CardLine} line */
+const renderTags = ({ mark, is_yours }) =>
+  (is_yours || mark in MARKS) &&
+  h("span.line-tags", is_yours && tag("For you", "chosen"), mark in MARKS && tag(MARKS[mark] ?? "", "good"));
+
+/** @param {Api.CardLine} line */
+const renderLine = (line) =>
+  h(
+    "li",
+    { dir: "auto", class: line.mark in MARKS && "marked" },
+    renderTags(line),
+    h(chooseElement(line), linkAddresses(line.text)),
+    renderNotes(line),
+  );
+
+/** Each run of lines that share a heading is one list. @param {Api.CardLine[]} lines @returns {Child[]} */
+function renderSections(lines) {
+  if (!lines.length) return [];
+  const { heading } = lines[0];
+  const next = lines.findIndex((line) => line.heading !== heading);
+  const section = next < 0 ? lines : lines.slice(0, next);
+  const list = h("ul", { "aria-label": heading || "The decision" }, section.map(renderLine));
+  return [heading && h("p.heading", { dir: "auto" }, heading), list, ...renderSections(lines.slice(section.length))];
 }
 
 /**
- * All that an agreement names, with nothing folded: the headline, the decision, its facts and the lines that it ends.
- * A fact that a line states is repeated only to whom it binds, in case the two differ.
- * A planner's words are shown as typed.
- * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
+ * All that an agreement names, with nothing folded. The server has chosen every word.
+ * @param {Api.ProposalCard} card @param {Api.ShownProposal} proposal
  */
-export function renderProposal({ author, headline, decision, fact_lines, stated_facts, ends, diff }, forYou = []) {
-  const addsToHeadline = ![headline, `${headline}.`].includes(dropMarkup(decision));
-  const facts = fact_lines.filter((line) => !stated_facts.includes(line) && !forYou.includes(line));
-  return [
-    h("h2.headline", { dir: "auto" }, headline),
-    renderForYou(forYou),
-    addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderPoints(decision)),
-    facts.length > 0 && h(".small-print", h("ul.facts", { "aria-label": "Facts" }, facts.map(renderItem))),
-    renderEnded("This ends", ends),
-    diff && h("details.markdown", h("summary", "The change in detail"), h("pre", diff)),
-  ];
-}
+export const renderProposal = ({ headline, lines }, { diff }) => [
+  h(".card-headline", renderTags(headline), h("h2.headline", { dir: "auto" }, headline.text), renderNotes(headline)),
+  lines.length > 0 && h(".card-lines", renderSections(lines)),
+  diff && h("details.markdown", h("summary", "The change in detail"), h("pre", diff)),
+];
 
 /** @param {string} title @param {string[]} lines */
 export const renderList = (title, lines) =>
@@ -54,42 +81,25 @@ export const renderForYou = (lines) =>
   lines.length > 0 &&
   h(".for-you", h("p.kicker", "For you"), h("ul", { "aria-label": "For you" }, lines.map(renderItem)));
 
-/**
- * The lines that a revision has added and removed. If most are new, the proposal itself is the shorter read.
- * @param {Api.ShownProposal} proposal
- */
-export function renderChanges({ headline, decision, fact_lines, added, removed }) {
-  const all = [headline, ...decision.split("\n").filter(Boolean), ...fact_lines];
-  if (added.length > all.length / 2) return null;
-  const lines = [...renderChanged("ins", added), ...renderChanged("del", removed)];
-  return lines.length > 0 && h("ul.changes", { "aria-label": "What changed" }, lines);
-}
-
-/** @param {"del" | "ins"} change @param {string[]} lines */
-function renderChanged(change, lines) {
-  const worded = lines.map(dropMarkup).filter(Boolean);
-  return worded.map((line) => h("li", { dir: "auto" }, h(change, line)));
-}
-
-/** @param {Api.OwnAnswer["twin"]} twin */
-export const isAgainst = (twin) => twin === "against" || twin === "impossible";
+/** @param {Api.ProposalCard} card */
+export const renderChanges = ({ changes }) =>
+  changes.length > 0 && h(".small-print", h("ul.facts", { "aria-label": "What changed" }, changes.map(renderItem)));
 
 /**
- * What the reader's twin has against the proposal.
- * @param {Api.OwnAnswer} own
+ * What the reader should know before the proposal: that it has changed, and what their twin has against it.
+ * @param {Api.ProposalCard} card @param {Api.OwnAnswer | null} own
  */
-export function renderTwinView({ twin, reasons, objection, response, is_asked_again }) {
-  const isOverruled = twin === "against" && response === "agreed";
-  if (!isAgainst(twin) || isOverruled || (response === "objected" && !is_asked_again)) return null;
-  const title = twin === "against" ? "Your twin is against this" : "Your twin finds this not possible for you";
-  return h(
-    ".twin-view",
-    { role: "group", "aria-label": title },
-    h("p", h("b", title), " ", tag("Not shown to the group")),
-    h("ul", reasons.map(renderItem)),
-    objection && h("small", "“Object” opens its objection, for you to edit and send."),
-  );
-}
+export const renderCautions = ({ caution, warning }, own) => [
+  warning &&
+    h(
+      ".twin-view",
+      { role: "group", "aria-label": warning },
+      h("p", h("b", warning), " ", tag("Not shown to the group")),
+      h("ul", own?.reasons.map(renderItem)),
+      own?.objection && h("small", "“Object” opens its objection, for you to edit and send."),
+    ),
+  caution && h("p.asked-again", caution),
+];
 
 /** @param {Api.ImpossibleLine[]} lines Those of a planner’s proposal. */
 export function renderImpossible(lines) {

@@ -7,8 +7,7 @@ import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
-import { renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
-import { describeSettling, describeStanding, mayAnswer, renderCautions } from "./response.js";
+import { renderCautions, renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
 
 const CHALLENGED =
   "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
@@ -22,7 +21,8 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
  */
 export function renderHeadline(state) {
   const { record, for_you, debate } = state;
-  if (debate?.proposal) return renderDebated(state, { ...debate, proposal: debate.proposal });
+  if (debate?.proposal && debate.card)
+    return renderDebated(state, { ...debate, proposal: debate.proposal, card: debate.card });
   const toChange = state.poll?.ends.map(({ text }) => text) ?? [];
   const time = state.result?.winner && describeMeetings(state.result.winner, state.config.question.timezone);
   return [
@@ -42,27 +42,18 @@ function renderStakes({ status, is_final, result }) {
 }
 
 /** @param {Room} state @param {Proposed} debate */
-function renderDebated(state, debate) {
-  const { proposal, impossible, you } = debate;
-  const notice = mayAnswer(state) ? describeStanding(debate) : debate.notice;
-  const isRejected = state.status === "closed" && !state.result?.winner;
+function renderDebated(state, { proposal, card, impossible, you }) {
+  const isDecided = state.status === "closed" && Boolean(state.result?.winner);
+  const isRejected = state.status === "closed" && !isDecided;
   return [
-    h("p.kicker", nameProposal(state, debate)),
+    h("p.kicker", card.title),
     renderStakes(state),
-    notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
-    mayAnswer(state) && renderCautions(state.debate),
+    card.notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, card.notice),
+    renderCautions(card, you),
     renderImpossible(impossible),
-    renderProposal(proposal, isRejected ? [] : state.for_you),
-    state.status === "closed" && !isRejected && you?.response === "settled" && h("p.answered", describeSettling(you)),
+    renderProposal(card, proposal),
+    isDecided && [renderForYou(state.for_you), card.receipt && h("p.answered", card.receipt)],
   ];
-}
-
-/** @param {Room} state @param {Proposed} debate */
-function nameProposal({ status, result }, debate) {
-  if (status === "closed") return result?.winner ? "Decided" : "Not adopted";
-  if (debate.is_under_review) return "A planner’s proposal, under review";
-  if (debate.proposal.author === "planner") return "A planner’s proposal";
-  return debate.proposal.version > 1 ? "Revised proposal" : "Proposal";
 }
 
 /** How many have agreed, and whether that may still change. @param {Room} state @param {Api.PublicDebate} debate */

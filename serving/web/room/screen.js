@@ -24,7 +24,7 @@ import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
 import { mayAnswer, renderLateAgreement, renderOwnNotice, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
-import { renderTitle } from "./title.js";
+import { isNamed, isTakenFrom, renderTitle } from "./title.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -128,6 +128,10 @@ export function createScreen(first, remove) {
   const update = (state) => {
     const isOpen = state.status === "open";
     placeDebate(state);
+    title.classList.toggle(
+      "visually-hidden",
+      !isNamed(state) && isTakenFrom(state.title, state.debate?.card?.headline.text),
+    );
     record.hidden = state.status === "draft" || isLive;
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, placeInvitation(state));
@@ -163,7 +167,7 @@ function createSharedParts(remove) {
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.ended, state.ended, () => state.ended.length > 0 && renderEndedSince(state));
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
-    const answer = mayAnswer(state) && [state.debate.proposal.id, state.debate.you];
+    const answer = mayAnswer(state) && [state.debate.proposal.id, state.debate.you, state.debate.card.buttons];
     redraw(
       parts.response,
       [answer, state.may_reopen, state.may_challenge, state.challenged_in, debate?.you?.notice],

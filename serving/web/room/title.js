@@ -12,6 +12,10 @@ const MAX_UNFOLDED = 160; // characters. More would push Agree off a phone's scr
  */
 export const isNamed = ({ title, question }) => !title.endsWith("…") && title !== question.trim().replace(/\s+/g, " ");
 
+/** Whether a title is only a text or its start, as that of a planner’s intention is. @param {string} title */
+export const isTakenFrom = (title, text = "") =>
+  title.endsWith("…") ? text.startsWith(title.slice(0, -1)) : text === title;
+
 /** @param {Asked} asked @param {boolean} open Whether a long question starts unfolded. */
 export function renderTitle(asked, open = false) {
   const { title, question } = asked;

@@ -93,10 +93,9 @@ def test_a_whole_negotiation_on_a_phone(
     may_propose.set()
     expect(tab.record).to_contain_text(SECOND.headline)
     expect(messages).to_contain_text([FIRST.headline, f"I object. {SIGN_UP}", SECOND.headline])
-    expect(messages.get_by_role("deletion")).to_have_text([FIRST.headline, "Nobody sees a profile before the check."])
-    expect(messages.get_by_role("insertion")).to_have_text([SECOND.headline, "Anybody can join and browse at once."])
-    expect(tab.record.get_by_role("cell", name="Builds the check")).to_be_visible()
-    expect(tab.record.get_by_role("list", name="For you")).to_have_text("Build the check: Ana, 12 h")
+    changes = messages.get_by_role("list", name="What changed").get_by_role("listitem")
+    expect(changes).to_contain_text([f"New: {SECOND.headline}", "New: Anybody can", f"Dropped: {FIRST.headline}"])
+    expect(tab.record.get_by_role("listitem").filter(has_text="For you")).to_contain_text("You · 12 h")
     expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
     expect(tab.page.get_by_label("The others would read")).to_have_value(PERMISSION)
     tab.check_layout("permission")
@@ -238,7 +237,7 @@ def test_a_twin_against_offers_its_objection_in_private(
     dora, emil = people = client.create_group("page-against", {"dora": {"a.md": "I am afraid of karaoke."}, "emil": {}})
     room = client.decide("page-against", "Party: karaoke or bowling?", people, wait_for_people=True)["room_id"]
     tab.open_as(dora, f"{server.url}/#/rooms/{room}")
-    expect(tab.record.locator(".markdown").first).to_have_text(hidden)
+    expect(tab.record.get_by_role("list", name="The decision")).to_have_text(hidden)
     expect(tab.page.get_by_role("group", name="Your twin is against this")).to_contain_text("karaoke")
     tab.check_layout("twin-against")
 
@@ -286,9 +285,9 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
 
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
     expect(tab.record.locator(".headline")).to_have_text(revised.headline)
-    own = tab.record.get_by_role("list", name="For you").get_by_role("listitem")
-    expect(own).to_have_text(["Trip: 350 EUR per person", "Find a train: Ben, 2 h"])
-    expect(tab.record.get_by_role("list", name="Facts")).to_have_text("Pack the skis: Chloe")
+    lines = tab.record.get_by_role("listitem")
+    expect(lines.filter(has_text="For you")).to_contain_text(["350 EUR per person", "You · 2 h"])
+    expect(lines.filter(has_text="Pack the skis")).to_contain_text(["Chloe"])
     expect(tab.record.get_by_text("not possible")).to_have_count(1)
     expect(tab.page.get_by_role("list", name="What changed")).to_have_count(0)
     tab.check_layout("revised")
@@ -301,7 +300,7 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     tab.press("Agree")
     expect(tab.record).to_contain_text("3 of 3 agreed to this wording in person.")
     expect(tab.decision).to_have_text(revised.headline)
-    expect(own.first).to_have_text("Trip: 350 EUR per person")
+    expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Trip: 350 EUR per person")
 
 
 def test_agree_and_close_follow_the_whole_resolution_that_they_name(
@@ -319,7 +318,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
 
     tab.page.set_viewport_size(PHONE)
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
-    expect(tab.record.get_by_role("list", name="Facts")).to_contain_text("Build the check: Ana, 12 h")
+    expect(tab.record.get_by_role("listitem").filter(has_text="Build the check")).to_contain_text("Ana · 12 h")
     ends = tab.record.get_by_role("list", name="This ends")
     expect(ends.get_by_role("deletion")).to_have_text("Nobody is checked")
     expect(ends.get_by_role("link")).to_have_attribute("href", f"#/rooms/{earlier.room_id}")
@@ -328,7 +327,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
 
     tab.press("Close the question")
     dialog = tab.page.get_by_role("dialog")
-    expect(dialog).to_contain_text("Licence: 300 EUR")
+    expect(dialog.get_by_role("listitem").filter(has_text="Licence")).to_contain_text("300 EUR")
     tab.check_layout("closing")
     client.api.object_to_proposal(room, ben, text="That is too slow.")
     client.api.request_pass(room)
@@ -443,7 +442,7 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     link = client.api.create_link("page-newcomer", room=room).url
     tab.page.set_viewport_size(PHONE)
     tab.page.goto(link)
-    expect(tab.page.get_by_role("region", name="Proposal").get_by_role("strong")).to_have_text("at seven")
+    expect(tab.page.get_by_role("region", name="Proposal")).to_contain_text("We meet at seven.")
     expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
     expect(tab.page.get_by_text("12 June")).to_be_visible()
     tab.type("What is your name?", "Jorun")

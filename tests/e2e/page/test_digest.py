@@ -4,7 +4,7 @@ from contextlib import closing
 
 from playwright.sync_api import expect
 
-from tests.e2e.page.tab import Tab
+from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import RunningServer, wait_for
 from tests.e2e.settlers import Settlers
 from tests.fakes.scripted import ScriptedEndpoint
@@ -24,6 +24,8 @@ def test_the_inbox_shows_a_digest_in_full_with_three_answers(
         expect(folder).to_contain_text("We rename the folder.")
         expect(folder.get_by_role("link")).to_have_attribute("href", f"#/rooms/{rooms[0]}")
         wait_for(lambda: club.list_digests()[0].read, "the digest is read")
+        tab.page.set_viewport_size(PHONE)
+        expect(folder.get_by_role("button").last).to_be_in_viewport(ratio=1)
         tab.press("Fine", folder)
         expect(folder).to_contain_text("You found this fine.")
         tab.check_layout("inbox-digest")

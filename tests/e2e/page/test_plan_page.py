@@ -147,7 +147,7 @@ def test_members_change_tasks_and_the_owner_calls_off_a_date(
     expect(hall).to_contain_text("Offered to you")
     tab.expect_text("Your time: next on Monday 8 June 2026 13:00-15:00")
     tab.check_layout("plan-offered")
-    tab.press("Accept")
+    tab.tap("Accept")
     expect(hall.get_by_role("button", name="due Fri 12 Jun")).to_be_visible()
     hall.locator("summary").click()
     tab.press("Hand back")

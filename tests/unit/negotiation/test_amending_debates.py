@@ -119,7 +119,7 @@ async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_thei
     await room.send(RequestPass(None, is_organiser=True))
 
     lines = describe_debate("proposed", "ana", await room.history(), "UTC")[1].splitlines()
-    assert lines[1:3] == ["New: it ends a line of the plan.", "It ends 1 of the lines of the project's plan."]
+    assert lines[1] == "This ends: A line of an earlier decision"
 
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"), admits_guests=True)
     await room.open_plan("Fridays", "- At seven", ["zqxline"])

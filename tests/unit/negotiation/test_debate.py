@@ -162,7 +162,7 @@ async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
     assert await room.list_said() == said
     assert debate.proposal
     assert debate.proposal.version == 2
-    assert (debate.proposal.removed[0], debate.proposal.added[0]) == ("We have sushi.", "We have pizza.")
+    assert debate.card.changes[0] == "Changed: We have pizza. (was: We have sushi.)"
 
 
 async def test_a_twin_objects_once_to_a_decision_that_is_kept():

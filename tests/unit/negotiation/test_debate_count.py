@@ -74,7 +74,7 @@ async def test_an_agreement_does_not_survive_a_change_of_the_price():
     assert debate.you
     assert debate.proposal
     assert (debate.you.response, debate.you.is_asked_again) == ("none", True)
-    assert (debate.proposal.removed, debate.proposal.added) == (("- 12 euros each",), ("- 60 euros each",))
+    assert debate.card.changes == ("Changed: 60 euros each (was: 12 euros each)",)
     assert (await room.show()).status == "open"
 
 

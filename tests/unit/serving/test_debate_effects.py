@@ -140,7 +140,11 @@ async def test_people_hear_of_a_proposal_once_and_then_of_what_has_changed() -> 
     assert min((await list_told(room, "proposed")).values()) > first["ana"]
     heading, text = describe_debate("proposed", "ben", await room.history(), "UTC")
     assert heading == "Changed since you answered"
-    assert {"We have sushi.", "New: It is fresh.", "Dropped: It costs little."} <= set(text.splitlines())
+    assert text.splitlines()[:3] == [
+        "Changed: We have sushi. (was: We have pizza.)",
+        "New: It is fresh.",
+        "Dropped: It costs little.",
+    ]
 
 
 async def read_notice(room: DebateHarness, kind: str, person: str = "ana") -> list[str]:

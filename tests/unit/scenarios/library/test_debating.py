@@ -100,7 +100,7 @@ def test_an_objection_brings_a_revision_to_which_everybody_has_to_agree_again(ll
 
     room.object(ben, "Eight is too late.", private=True)
     assert room.proposal
-    assert "Pizza at six" in room.proposal.added
+    assert "Pizza at six" in room.decision.card.changes[0]
     assert room.waiting_for == [ana, ben]
     assert "too late" not in repr(room)
 
