@@ -14,6 +14,7 @@ from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams
+from offline.text.detect import detect_language
 from parley.errors import LlmError, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
@@ -22,7 +23,9 @@ from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
 from parley.llm.traffic import describe_trouble
 from parley.settings import Settings
+from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
+from parley.text.words import split_words
 from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
@@ -31,6 +34,7 @@ from serving.runtime.record import find_server, find_supervisor
 
 _CHAT_PROMPT_TOKENS = 1_000  # besides the evidence
 _MAX_DETAIL_CHARS = 300
+_SAMPLED_TEXTS = 1_000
 _KEY_PACKAGES = ("ray", "autogen-agentchat", "mem0ai", "graphiti-core", "psycopg", "onnxruntime", "pypdf")
 
 
@@ -57,7 +61,7 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
     if settings.bot.token:
         record(await _check_bot(settings))
     try:
-        async for finding in _check_active_llm(settings):
+        async for finding in _check_models(settings):
             record(finding)
     except (SyncError, ServerFailed) as error:
         record(DoctorFinding("failed", "language model", f"not checked, because Postgres is unavailable: {error}"))
@@ -119,8 +123,8 @@ async def require_response(settings: Settings) -> None:
         raise RequestError(str(error), 409, advice) from None
 
 
-async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
-    """Check the LLM that the server would use, whether it is in the settings or was connected on the page."""
+async def _check_models(settings: Settings) -> AsyncIterator[DoctorFinding]:
+    """Check the search model, and the LLM that the server would use: that of the settings, or one from the page."""
     from serving.llm_connection import ActiveLlm
 
     if not (settings.has_model or settings.stores.postgres_url or (postgres_folder(settings) / "data").exists()):
@@ -131,6 +135,8 @@ async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
         make_private(settings.folder)
         stack.callback(_stop_unused_postgres, settings)
         postgres = await stack.enter_async_context(Postgres(postgres_source(settings), connections=2))
+        yield await _check_search_model(settings, postgres)
+
         llm = ActiveLlm(settings, postgres)
         await llm.refresh()
 
@@ -151,6 +157,21 @@ async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
                 traffic = RedisTrafficStore(redis)
             async for finding in check_llm(llm.settings, traffic):
                 yield finding
+
+
+async def _check_search_model(settings: Settings, postgres: Postgres) -> DoctorFinding:
+    """Suggest the multilingual search model if the English one is in use, and most of a sample of texts is not English.
+
+    Texts whose language is unclear, such as "ok", do not count. Raises SyncError.
+    """
+    model = settings.embedding.model
+    texts = await postgres.fetch_all("sample_texts", limit=_SAMPLED_TEXTS)
+    languages = [language for (text,) in texts if (language := detect_language(split_words(text)))]
+    if model != ENGLISH_ENCODER.name or 2 * languages.count("en") >= len(languages):
+        return DoctorFinding("ok", "search model", model)
+
+    advice = f"Stop the server, set PARLEY_EMBEDDING__MODEL={MULTILINGUAL_ENCODER}, and run `parley rebuild`"
+    return DoctorFinding("weak", "search model", f"it knows only English, and most text here is not. {advice}")
 
 
 def _check_packages() -> Iterator[DoctorFinding]:

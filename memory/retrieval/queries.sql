@@ -69,6 +69,9 @@ DELETE FROM search_index WHERE stream = %(stream)s;
 -- name: expired_texts
 SELECT stream, array_agg(journal_id) FROM indexed_text WHERE expires_on < %(today)s GROUP BY stream;
 
+-- name: sample_texts
+SELECT text FROM indexed_text WHERE appointments IS NULL ORDER BY random() LIMIT %(limit)s;
+
 -- name: unembedded_windows
 SELECT numbers, words FROM text_window WHERE stream = %(stream)s AND words IS NOT NULL AND after < %(version)s
 ORDER BY after, first LIMIT %(limit)s;

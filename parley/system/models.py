@@ -78,6 +78,7 @@ class HubModel:
 ENGLISH_ENCODER = HubModel(
     "Xenova/all-MiniLM-L6-v2", "751bff37182d3f1213fa05d7196b954e230abad9", ("onnx/model.onnx", "tokenizer.json")
 )
+MULTILINGUAL_ENCODER = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 GPT2_VOCABULARY = HubModel(
     "openai-community/gpt2", "607a30d783dfa663caf39e06633721c8d4cfcd7e", ("merges.txt", "vocab.json")
 )

@@ -9,13 +9,18 @@ import pytest
 from openai.types.shared import chat_model
 
 from actors.judging.prompts import SURE_RULE
+from actors.profile.memories import as_stored
 from ingestion.extraction.job import EXTRACT
+from memory.postgres import Postgres
+from memory.retrieval.postgres_index import PostgresIndex
 from parley.errors import LlmError, LlmUnavailable, LlmUnusable
 from parley.llm.abilities import DoctorFinding, check_abilities
 from parley.llm.provider import ProviderClient
 from parley.settings import Settings
 from parley.settings.groups import DEFAULT_MODELS
+from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from serving.doctor import check_llm, run_checks
+from tests.contracts.memories import make_memory
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
 from tests.fakes.right_answers import answer_rightly
 from tests.integration.model_client import connect_model
@@ -67,6 +72,34 @@ async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) 
         findings = await run_checks(Settings.model_validate(given))
     assert [finding.status for finding in findings[-5:]] == ["weak"] * 5
     assert "too weak" in findings[-1].detail
+
+
+RUSSIAN = "Я не ем рыбу."
+ENGLISH = "I do not eat fish."
+
+
+@pytest.mark.parametrize(
+    ("texts", "model", "status"),
+    [
+        ([RUSSIAN, "Ich esse keinen Fisch, und das ist gut.", ENGLISH, "ok", "👍"], ENGLISH_ENCODER.name, "weak"),
+        ([RUSSIAN, ENGLISH, ENGLISH], ENGLISH_ENCODER.name, "ok"),
+        ([RUSSIAN], MULTILINGUAL_ENCODER, "ok"),
+        ([], ENGLISH_ENCODER.name, "ok"),
+    ],
+)
+async def test_a_multilingual_search_model_is_suggested_if_most_text_is_not_english(
+    texts: list[str], model: str, status: str, tmp_path: Path, fresh_database: str
+) -> None:
+    memories = [as_stored("ana", make_memory(str(number), text)) for number, text in enumerate(texts)]
+    async with Postgres(fresh_database) as postgres:
+        index = PostgresIndex(postgres)
+        await index.clear("ana")
+        await index.write("ana", memories)
+
+    given = {"state": tmp_path, "embedding": {"model": model}, "stores": {"postgres_url": fresh_database}}
+    [finding] = [found for found in await run_checks(Settings.model_validate(given)) if found.name == "search model"]
+    assert finding.status == status
+    assert (f"PARLEY_EMBEDDING__MODEL={MULTILINGUAL_ENCODER}" in finding.detail) == (status == "weak")
 
 
 @pytest.mark.parametrize(
