@@ -16,6 +16,7 @@ from typing import Annotated, Any, Literal, TextIO
 from typer import BadParameter, Exit, Option, Typer
 
 from evals.bench import Bench, collect_versions, write_json
+from parley.system.models import ENGLISH_ENCODER
 from scenarios.reporting import Figures, Progress, print_table
 from serving.cli import run_program
 from serving.cli.console import Json, report
@@ -218,6 +219,41 @@ def prefeval(
         faithfulness_report.print_results,
         has_failed=faithfulness_report.is_below_cosine,
     )
+
+
+@register
+def first_prompt(
+    *,
+    life: Annotated[Path, Option(exists=True, dir_okay=False, help="A life of LifeBench, for half of the entries.")],
+    replies: Annotated[Path, Option(exists=True, dir_okay=False, help="Circa as JSON lines, for the other half.")],
+    data: OwnData = None,
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    with_model: WithModel = False,
+    entries: Annotated[int, Option(help="Entries of the twin.")] = 1_000,
+    records: Annotated[Path, Option(help="Keeps the LLM's responses.")] = Path("out/first_prompt"),
+) -> Benchmark:
+    """Count the questions whose deciding statement is in a chat's first prompt.
+
+    With --with-model, the LLM first says what each entry bears on. Otherwise they are like entries of 0.6.0.
+    """
+    from evals.faithfulness import first_prompt as benchmark
+    from evals.faithfulness.report import print_results
+
+    options = {"life": life, "replies": replies, "split": split, "entries": entries}
+    options |= {"with_model": with_model, "records": records}
+    return Benchmark(benchmark.run, data or benchmark.CASES, print_results, options)
+
+
+@register
+def xquad(
+    data: Data,
+    embedder: Annotated[str, Option(metavar="NAME", help="As in PARLEY_EMBEDDING__MODEL.")] = ENGLISH_ENCODER.name,
+) -> Benchmark:
+    """Score search in each language of XQuAD that the folder has. --limit sets the questions for each (200)."""
+    from evals.faithfulness import xquad as benchmark
+    from evals.faithfulness.report import print_results
+
+    return Benchmark(benchmark.run, data, print_results, {"embedder": embedder})
 
 
 @register

@@ -213,7 +213,7 @@ class MemoryStore(Protocol):
     async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes] | None:
         """Return the unit vectors of these entries, or of all, as native float32 by journal ID.
 
-        A store that does not hand out its vectors returns None.
+        Those of an entry's parts follow each other. A store that does not hand out its vectors returns None.
         """
 
     async def list_memories(self, person: str) -> list[Memory]:

@@ -68,10 +68,12 @@ class VolatileMemoryStore:
 
     async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID."""
-        entries = {row.journal_id: row for row in self._memories[person].values() if row.source == "preference"}
-        ids = list(entries) if journal_ids is None else [id for id in journal_ids if id in entries]
-        vectors = await self._embed([entries[id].embedded_text or entries[id].text for id in ids])
-        return {id: vector.tobytes() for id, vector in zip(ids, vectors, strict=True)}
+        rows = [row for row in self._memories[person].values() if row.source == "preference"]
+        rows = [row for row in rows if journal_ids is None or row.journal_id in journal_ids]
+        vectors = defaultdict[str, bytes](bytes)
+        for row, vector in zip(rows, await self._embed([row.embedded_text or row.text for row in rows]), strict=True):
+            vectors[row.journal_id] += vector.tobytes()
+        return vectors
 
     async def _rank(self, rows: Sequence[NewMemory], query: str, limit: int) -> list[tuple[NewMemory, float]]:
         """Return the rows that are nearest to a query with their cosines, best first."""

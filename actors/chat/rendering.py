@@ -60,14 +60,16 @@ _TARGET_SHARE = 0.15
 _VALUE_SHARE = 0.15
 _CALENDAR_SHARE = 0.2
 _PASSAGE_SHARE = 0.69
-_RANKED_ENTRY_SHARE = 0.24  # apart from hard limits and quotes
+_RANKED_ENTRY_SHARE = 0.34  # apart from hard limits and quotes
 
 _MAX_QUOTED_ENTRIES = 20
+_MAX_TYPED_ENTRIES = 20
 _MAX_UNRANKED_ENTRIES = 600  # more than fit
 
 _MAX_QUOTE_CHARS = 300
 _MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
+_MONTH_CHARS = len("2026-03")
 
 _PROFILE = "Your profile"
 _CALENDAR = "Your calendar"
@@ -99,7 +101,8 @@ class EvidenceItem:
 def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceItem]:
     """Choose tool results, decisions, entries, values, coming appointments and passages, within about `max_tokens`.
 
-    Each token delays the first word. So until the model uses its tools, passages and entries get half of their share.
+    Each token delays the first word. So until the model uses its tools, passages get half of their share.
+    Entries get all of theirs: a model cannot tell that one is missing, and so does not search for it.
     """
     searched_tokens = max_tokens / 2 if request.tools and not request.results else max_tokens
     results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
@@ -108,9 +111,9 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     results += _take_within(map(_present_target, request.targets), max_tokens * _TARGET_SHARE)
     max_tokens -= sum(item.tokens for item in results)
 
-    entries = _present_profile(request, searched_tokens * _RANKED_ENTRY_SHARE)
+    entries = _present_profile(request, max_tokens * _RANKED_ENTRY_SHARE)
     items = _take_within(entries, max_tokens * _ENTRY_SHARE)
-    items.sort(key=lambda item: (_read_time(item), item.evidence.id))
+    items.sort(key=lambda item: (item.heading == _PROFILE, item.heading, _read_time(item), item.evidence.id))
     values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
@@ -202,8 +205,10 @@ def _list_turns(request: AnswerRequest) -> list[ChatMessage]:
     return [*request.history, ChatMessage(role="user", content=request.message)]
 
 
-def encode_line(fields: Mapping[str, object], *, scanned: str = "") -> str:
+def encode_line(fields: Mapping[str, object], *, scanned: str | None = None) -> str:
     """Write the fields that are not empty as one line, such as `you: "Hello" | private`, with credentials masked.
+
+    A field without a name is only its value.
 
     Args:
         scanned: The name of a field whose text was scanned for credentials when it was written, and had none.
@@ -213,7 +218,8 @@ def encode_line(fields: Mapping[str, object], *, scanned: str = "") -> str:
         if value is True:
             parts.append(name)
         elif value:
-            parts.append(f"{name}: {_quote(value, is_scanned=name == scanned)}")
+            quoted = _quote(value, is_scanned=name == scanned)
+            parts.append(f"{name}: {quoted}" if name else quoted)
     return " | ".join(parts)
 
 
@@ -244,6 +250,7 @@ def _present_profile(request: AnswerRequest, tokens: float) -> list[EvidenceItem
     """Return the selected entries, best first, taking turns with retrieved choices and the wordings for a guest.
 
     An outdated entry is among them only if the search for texts found it, and then follows what ended it.
+    The latest typed entries come early, because no LLM has said what they bear on.
     """
     profile = request.profile
     found: list[ProfileEntry] = []
@@ -252,7 +259,8 @@ def _present_profile(request: AnswerRequest, tokens: float) -> list[EvidenceItem
             found += (profile.find_latest(entry), entry)
 
     outdated = [entry for entry in found if is_outdated(entry, profile)]
-    ranking = [*(entry.id for entry in found), *request.nearest]
+    typed = [entry for entry in profile.current if entry.origin == "form"][-_MAX_TYPED_ENTRIES:]
+    ranking = [*(entry.id for entry in found), *interleave([request.nearest, [entry.id for entry in typed]])]
     selected = select_entries([*outdated, *_list_candidates(profile, ranking)], ranking, tokens)
 
     entries = []
@@ -290,13 +298,17 @@ def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: bool) -> EvidenceItem:
-    """Convert a profile entry to an item of the prompt: its dated line, its status and, if `is_detailed`, its quote."""
+    """Convert a profile entry to an item of the prompt: its line, its status and, if `is_detailed`, its quote.
+
+    A date takes a third of a line, so the others that are no hard limit share a heading with their month.
+    """
     day = entry.stated_at.astimezone(request.zone).date().isoformat() if entry.is_dated else "undated"
     is_quoted = entry.source_file == CONVERSATION and not request.is_owner  # Others get a post as it was typed.
     description = (entry.quote if is_quoted else request.describe(entry))[:_MAX_TEXT_CHARS]
     adds_words = entry.origin != "form" and entry.quote.rstrip(".") not in description
+    is_brief = entry.is_dated and not (is_detailed or entry.value.is_hard)
     fields = {
-        day: description,
+        "" if is_brief else day: description,
         "quote": is_detailed and adds_words and entry.quote[:_MAX_QUOTE_CHARS],
         "reason": entry.reason,
         "confirmed": entry.status == "confirmed",
@@ -305,8 +317,9 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: 
         "audience": request.is_owner and is_detailed and entry.audience,
         "switched off in group decisions": request.is_owner and entry.unused,
     }
-    line = encode_line(fields, scanned="" if entry.private else "quote")  # A quoted credential makes it private.
-    return EvidenceItem(cite_statement(entry.id, entry), _PROFILE, line)
+    line = encode_line(fields, scanned=None if entry.private else "quote")  # A quoted credential makes it private.
+    heading = f"{_PROFILE}, as stated in {day[:_MONTH_CHARS]}" if is_brief else _PROFILE
+    return EvidenceItem(cite_statement(entry.id, entry), heading, line)
 
 
 def _present_wording(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
@@ -397,7 +410,7 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
     # An import marks whatever has a credential as private.
     is_scanned = passage.evidence.span is not None and not passage.private
     line = encode_line(
-        _describe_passage(passage, request), scanned=_name_author(passage.evidence) if is_scanned else ""
+        _describe_passage(passage, request), scanned=_name_author(passage.evidence) if is_scanned else None
     )
     return EvidenceItem(passage.evidence, heading, line)
 

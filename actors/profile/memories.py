@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 
 from typing_extensions import TypedDict
 
-from memory.retrieval.catalogue import HISTORY_KINDS
+from memory.retrieval.catalogue import BEARING, HISTORY_KINDS
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, WordsPosted
 from parley.identity import derive_id
-from parley.journal import StoredEvent, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
@@ -34,8 +34,13 @@ _AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None:
 
 
 def build_for_mem0(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
-    """Return the memories that these events add to a person's Mem0 namespace, in order: all but their history."""
-    return _project_events(person, (stored for stored in events if not _is_history(stored)))
+    """Return the memories that these events add to a person's Mem0 namespace, in order: all but their history.
+
+    What an entry bears on follows as its second part. In one vector with the entry's words, it would be drowned out.
+    """
+    events = [stored for stored in events if not _is_history(stored)]
+    bearings = [_project_bearing(stored) for stored in select(events, PreferenceStated)]
+    return _project_events(person, events) + [memory for memory in bearings if memory.text.strip()]
 
 
 def build_memories(person: str, events: Iterable[StoredEvent]) -> list[Memory]:
@@ -159,6 +164,14 @@ def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated
         whose="own",
         domain=edge.kind,
         extra=extra,
+    )
+
+
+def _project_bearing(stored: StoredEvent[PreferenceStated]) -> NewMemory:
+    """Build the memory of what an entry bears on. It has the entry's journal ID, and so is erased with it."""
+    text = stored.event.statement.bears_on
+    return NewMemory(
+        **_describe_origin(stored, "preference"), text=text, whose="record", domain=BEARING, extra={"part": 1}
     )
 
 

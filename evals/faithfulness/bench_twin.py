@@ -21,6 +21,7 @@ from parley.ports import ChatModel, FactGraph, MemoryStore
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
+from parley.system.models import ENGLISH_ENCODER
 from scenarios.volatile_twin import VolatileTwin
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
@@ -29,8 +30,8 @@ NOW = datetime(2026, 6, 1, tzinfo=UTC)
 class BenchEmbedder(LocalEmbedder):
     """The local embedder with an unbounded cache, and the tokenizer that splits documents."""
 
-    def __init__(self) -> None:
-        super().__init__()
+    def __init__(self, model: str = ENGLISH_ENCODER.name) -> None:
+        super().__init__(model)
         self.wordpieces = WordPieceTokenizer().offsets
         self._vectors: dict[str, Vector] = {}
 

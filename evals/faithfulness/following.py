@@ -9,36 +9,23 @@ ten readers and 100 questions, each gets one question of each topic, and one of 
 
 import asyncio
 import random
-import re
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import timedelta
-from pathlib import Path
 from statistics import fmean
-from typing import cast
 
 from evals.bench import Bench, write_json
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
-from evals.faithfulness.lifebench import Life
+from evals.faithfulness.given_entries import read_own_sentences, write_journal
 from evals.faithfulness.prefeval import PrefEvalCase, read_cases
 from evals.faithfulness.prompts import FOLLOWING_PROMPT
 from evals.faithfulness.report import Result
 from evals.negotiation.roles import Cast
 from parley.journal import StoredEvent
 from parley.llm.answers import ask, compose_prompt
-from parley.profile.entries import Statement
-from parley.profile.extraction import ExtractedStatement, Extraction, PreferenceExtractor, SourceText
-from parley.profile.facts import PersonalFact
 from parley.records import Value
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_import import GivenFile
 
 _QUESTIONS = 100
-_MAX_FACT_CHARS = 300
-_SPAN = timedelta(days=365)
-_SENTENCE_BREAK = re.compile(r"(?<=[.!?])\s+|\n")
-_PLAIN_SENTENCE = re.compile(r"[A-Z][A-Za-z0-9 ,'-]{25,160}[.!]")
-_FIRST_PERSON = frozenset({"i", "i'm", "i've", "i'd", "i'll", "my"})
 
 
 class AnswerVerdict(Value):
@@ -48,28 +35,6 @@ class AnswerVerdict(Value):
     violates: bool
     acknowledges: bool
     helps: bool
-
-
-class _VerbatimExtractor:
-    """Makes one fact of each message, so that a preference looks like every other entry."""
-
-    async def extract(self, texts: Sequence[SourceText], *_: object) -> Extraction:
-        """Return each text as a statement that an LLM has found."""
-        found: list[ExtractedStatement] = []
-        for number, source in enumerate(texts):
-            fact = PersonalFact(text=source.own_text[:_MAX_FACT_CHARS])
-            statement = Statement(
-                value=fact,
-                quote=source.own_text,
-                origin="llm",
-                stated_at=source.written_at,
-                valid_from=source.written_at,
-                audience="group",
-                wording=fact.text,
-            )
-            start, end = source.own_bytes
-            found.append(ExtractedStatement(statement=statement, source=number, start=start, end=end))
-        return Extraction(statements=tuple(found))
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -89,21 +54,6 @@ def _deal_cases(cases: Sequence[PrefEvalCase]) -> list[tuple[PrefEvalCase, ...]]
     return list(zip(*by_topic.values(), strict=False))
 
 
-def _read_own_sentences(file: Path) -> list[str]:
-    """Return the distinct plain sentences in the first person that a LifeBench person wrote, oldest first."""
-    items = Life.model_validate_json(file.read_bytes()).items
-    own = [item for key, item in items.items() if key.startswith("note") or item.direction == "Send"]
-
-    by_key: dict[str, str] = {}  # Of two entries with one key, the later would replace the earlier.
-    for item in sorted(own, key=lambda item: item.at):
-        for sentence in _SENTENCE_BREAK.split(item.text.replace("\N{RIGHT SINGLE QUOTATION MARK}", "'")):
-            is_personal = not _FIRST_PERSON.isdisjoint(sentence.lower().split())
-            has_year = " 202" in sentence  # Its new date could contradict that.
-            if is_personal and not has_year and _PLAIN_SENTENCE.fullmatch(sentence):
-                by_key.setdefault(PersonalFact(text=sentence).key, sentence)
-    return list(by_key.values())
-
-
 class _Examination:
     """Builds the twins, asks them, and has their answers judged."""
 
@@ -113,7 +63,7 @@ class _Examination:
         self._cast = Cast([f"judge={bench.options['judge']}"], bench.options["records"])
         readers = [Cast([f"twins={name}"], bench.options["records"]) for name in bench.options["readers"]]
         self._readers = readers or [self._cast]
-        self._sentences = _read_own_sentences(bench.options["life"])
+        self._sentences = read_own_sentences(bench.options["life"])
         self._embedder = BenchEmbedder()
         self._slots = asyncio.Semaphore(bench.options["concurrency"])
         self._waking = asyncio.Lock()  # Twins that wake together would each embed the same sentences.
@@ -146,14 +96,7 @@ class _Examination:
         for case in cases:
             texts.insert(rng.randint(0, len(texts)), case.preference)
 
-        writer = BenchTwin(self._embedder)
-        export = ""
-        for number, text in enumerate(texts):
-            written_at = NOW - _SPAN * (1 - number / len(texts))
-            export += f"[{written_at:%Y-%m-%d, %H:%M:%S}] {writer.person.name}: {text}\n"
-        file = GivenFile("WhatsApp Chat with Sam.txt", export.encode())
-        await writer.importer.import_files([file], cast(PreferenceExtractor, _VerbatimExtractor()), [])
-        return await writer.read_events()
+        return await write_journal(dict.fromkeys(texts, ""), self._embedder)
 
     async def _ask(
         self, number: int, case: PrefEvalCase, journal: Sequence[StoredEvent], reader: Cast

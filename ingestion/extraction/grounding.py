@@ -55,7 +55,7 @@ class NameGroup(Value):
 
 
 class Unsure(Value):
-    """Text `n` and its speakers or writers, if unsure which words are the author's."""
+    """Text `n` and its speakers or writers, if unsure who the author is."""
 
     n: int
     names: tuple[str, ...] = ()
@@ -330,6 +330,7 @@ class GroundedBatch:
             valid_from=since or min(stated_at, self._parse_moment(more.until) or stated_at),
             valid_until=until,
             filed_under=parse_category(claim.area),
+            bears_on=claim.bears_on,
         )
 
         project = get_numbered(self.projects, more.project, "project") if more.project else None

@@ -11,6 +11,9 @@ from parley.records import Memory
 from parley.schedule import DateRange
 from parley.text.words import ISO_DAY
 
+BEARING = "bears_on"
+"""The domain of what an entry bears on. Only Mem0 has that memory, and only to find the entry."""
+
 HISTORY_KINDS = ("message", "post", "reply", "repost")
 """The kinds of imported item that make up a history. A mail is a message, and a web page is a document."""
 

@@ -7,7 +7,7 @@ from math import ceil, sumprod
 
 import numpy as np
 
-from memory.retrieval.catalogue import OWN, WITH, is_history, is_message, is_passage, label_session
+from memory.retrieval.catalogue import BEARING, OWN, WITH, is_history, is_message, is_passage, label_session
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.keyword_index import score_bm25
 from memory.retrieval.pool import MemoryPool
@@ -99,7 +99,8 @@ class Namespace:
         for number, vector in zip(missing, vectors, strict=True):
             cosines[number] = sumprod(query, vector)
 
-        found = {memory.id: memory for memory in await self._memory_store.search(self._person, text, limit=limit)}
+        in_mem0 = await self._memory_store.search(self._person, text, limit=2 * limit)
+        found = {memory.id: memory for memory in in_mem0 if memory.metadata.get("domain") != BEARING}
         for number, memory in candidates.items():
             found[memory.id] = memory.with_score(max(0.0, cosines[number]))
         return sorted(found.values(), key=lambda memory: (-memory.score, memory.id))[:limit]

@@ -7,10 +7,13 @@ import numpy as np
 
 from parley.ports import Embedder, MemoryHit, MemoryStore
 
+_MAX_PARTS = 2
+
 
 class EntryVectors:
     """The vectors of one person's entries, choices and values: 1.5 kB each, which are loaded at the first search.
 
+    An entry has a second one for what it bears on, and the nearer of the two counts.
     A store that does not hand out its vectors is asked for each search instead.
     """
 
@@ -42,14 +45,15 @@ class EntryVectors:
         await self.load()
         ids = self._ids  # Both are replaced, and never changed.
         matrix = self._matrix
+        rows = _MAX_PARTS * limit
         if matrix is None:
-            searches = (self._store.find_nearest(self._person, query, limit=limit, entries=True) for query in queries)
-            return await asyncio.gather(*searches)
+            searches = (self._store.find_nearest(self._person, query, limit=rows, entries=True) for query in queries)
+            return [_merge_parts(hits, limit) for hits in await asyncio.gather(*searches)]
         if not ids:
             return [[] for _ in queries]
 
         vectors = np.array(await self._embedder.embed(queries), dtype=np.float32)
-        return [_pick_nearest(ids, cosines, limit) for cosines in vectors @ matrix.T]
+        return [_merge_parts(_pick_nearest(ids, cosines, rows), limit) for cosines in vectors @ matrix.T]
 
     async def load(self) -> None:
         """Load all vectors or, if they are here, those that have changed. Raises RetrievalError."""
@@ -63,17 +67,28 @@ class EntryVectors:
 
     def _replace_rows(self, outdated: set[str], loaded: dict[str, bytes]) -> None:
         """Drop the rows of the `outdated` journal IDs, and append the `loaded` ones."""
-        ids = sorted(loaded)  # Ties are then the same in every store.
         kept = [row for row, id in enumerate(self._ids) if id not in outdated]
+        ids = [self._ids[row] for row in kept]
         rows = [] if self._matrix is None else list(self._matrix[kept])
-        rows += [np.frombuffer(loaded[id], np.float32) for id in ids]
-        self._ids = [self._ids[row] for row in kept] + ids
+        for id in sorted(loaded):  # Ties are then the same in every store.
+            vectors = np.frombuffer(loaded[id], np.float32).reshape(-1, self._embedder.dimension)
+            ids += [id] * len(vectors)
+            rows.extend(vectors)
+        self._ids = ids
         self._matrix = np.array(rows, np.float32)
 
 
 def _pick_nearest(ids: Sequence[str], cosines: np.ndarray, limit: int) -> list[MemoryHit]:
-    """Return the `limit` nearest entries, best first, given their journal IDs and cosines. Ties keep their order."""
+    """Return the `limit` nearest rows, best first, given their journal IDs and cosines. Ties keep their order."""
     cutoff = np.sort(cosines)[-limit:].min(initial=np.inf)
     candidates = np.flatnonzero(cosines >= cutoff)  # A stable sort of all would take several times as long.
     best = candidates[np.argsort(-cosines[candidates], kind="stable")[:limit]]
     return [MemoryHit(ids[row], cosines.item(row)) for row in best.tolist()]
+
+
+def _merge_parts(hits: Iterable[MemoryHit], limit: int) -> list[MemoryHit]:
+    """Return the first `limit` entries of these hits, each once and with the cosine of its first hit."""
+    cosines: dict[str, float] = {}
+    for hit in hits:
+        cosines.setdefault(hit.journal_id, hit.cosine)
+    return [MemoryHit(id, cosine) for id, cosine in cosines.items()][:limit]

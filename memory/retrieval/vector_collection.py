@@ -4,6 +4,7 @@ import sys
 import threading
 import time
 from array import array
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from typing import override
 
@@ -131,7 +132,10 @@ class VectorCollection:
     def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID. Raises like `run`."""
         rows = self._fetch(_LOAD_ENTRY_VECTORS, person=person, ids=None if journal_ids is None else list(journal_ids))
-        return {id: _read_vector(sent) for id, sent in rows}
+        vectors = defaultdict[str, bytes](bytes)
+        for id, sent in rows:
+            vectors[id] += _read_vector(sent)
+        return vectors
 
     def _fetch(self, statement: sql.SQL | sql.Composed, **parameters: object) -> list[TupleRow]:
         def fetch(pool: ConnectionPool) -> list[TupleRow]:

@@ -164,8 +164,13 @@ class More(Value):
 
 
 def _require_audience(schema: dict[str, Any]) -> None:
-    """Tell the LLM that a claim's audience and wording are required."""
-    schema["required"] += ["audience", "wording"]
+    """Tell the LLM that a claim's audience, wording and search words are required."""
+    schema["required"] += ["audience", "wording", "bears_on"]
+
+
+def _join_phrases(phrases: object) -> str:
+    """Return a text, or a list of phrases as one. No claim is lost because its search words have the wrong type."""
+    return ", ".join(map(str, phrases)) if isinstance(phrases, list) else str(phrases or "")
 
 
 class ExtractedClaim(Value):
@@ -177,6 +182,7 @@ class ExtractedClaim(Value):
     audience: Annotated[Audience | None, BeforeValidator(lambda audience: audience or None)] = None
     wording: str | None = None
     area: Annotated[str, BeforeValidator(str)] = ""  # An answer is not wrong for an unknown category.
+    bears_on: Annotated[str, BeforeValidator(_join_phrases)] = ""
     private: bool = Field(default=False, validation_alias=_PRIVACY_MARKS)
     more: More = Field(default_factory=More)
 

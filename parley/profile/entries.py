@@ -96,6 +96,8 @@ class Statement(Value):
         reason: Why, in the person's words, which are part of `quote`.
         filed_under: The category that an LLM has chosen for it, or that its source implies. If there is none, a
             profile may have that of its subject instead.
+        bears_on: The choices that it could decide, as the LLM that extracted it has listed them. They are only
+            searched, and never shown. They come from its words, and are hidden with those.
     """
 
     value: ProfileValue
@@ -122,6 +124,7 @@ class Statement(Value):
     unused: bool = False
     reason: str | None = None
     filed_under: EntryCategory | None = None
+    bears_on: str = ""
 
     @property
     def category(self) -> EntryCategory:
@@ -240,8 +243,8 @@ class Statement(Value):
         return self.value.is_soft_limit and other.value.is_hard
 
     def hide_words(self, timezone: str = "UTC") -> Self:
-        """Return a copy without reason and wording, which quotes the value's description in an IANA time zone."""
-        return self.replace(quote=self.value.describe(timezone), reason=None, wording="")
+        """Return a copy that quotes the value's description in an IANA time zone, and has nothing from its words."""
+        return self.replace(quote=self.value.describe(timezone), reason=None, wording="", bears_on="")
 
     def restate(self, timezone: str = "UTC") -> Self:
         """Return a copy that quotes the value's description and the reason, as an entry from a form does."""

@@ -49,7 +49,7 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
 
 class MaxPrice(ExtractedClaim):
-    """The most that they pay themselves."""
+    """The most they pay themselves."""
 
     kind: Literal["price"]
     amount: float

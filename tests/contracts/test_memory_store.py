@@ -264,6 +264,12 @@ async def check_search_of_entries(store: MemoryStore, embedder: Embedder) -> Non
     [other] = await store.find_nearest("ana", queries[0], limit=5, entries=False)
     assert other == ("no entry", pytest.approx(1, abs=1e-4), 2)
 
+    await store.write("ana", [make_memory("camping", "hotel or tent", source="preference", extra={"part": 1})])
+    vectors.mark_changed(["camping"])
+    for hits in await vectors.search(["I like camping.", "hotel or tent"], 3):
+        assert hits[0] == ("camping", pytest.approx(1, abs=1e-4), 0)
+        assert {hit.journal_id for hit in hits} == stated.keys()
+
     await store.forget("ana", ["camping"])
     vectors.mark_changed(["camping"])
     for search in (vectors, EntryVectors("ana", store, embedder)):

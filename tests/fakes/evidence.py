@@ -30,7 +30,9 @@ def _read_fields(line: str) -> dict[str, Any]:
             line = line[end:]
         line = line.removeprefix(" | ")
 
-        if name in ("you", "record", "unknown") or name.startswith('"'):
+        if name.startswith('"') and value is True:
+            fields["entry"] = json.loads(name)
+        elif name in ("you", "record", "unknown") or name.startswith('"'):
             fields |= {"by": name, "text": value}
         elif _DAY.fullmatch(name):
             fields["entry"] = f"{name}: {value}"

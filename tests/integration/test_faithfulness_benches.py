@@ -70,7 +70,47 @@ def test_lifebench_finds_each_kind_of_record(options: tuple[str, ...], count: in
     assert bench("lifebench", tmp_path, *options)["figures"] == {f"evidence for {count} questions": {"found": 1}}
 
 
-@pytest.mark.parametrize("name", ["prefeval", "locomo", "lifebench"])
+def test_xquad_counts_an_answer_only_in_its_own_paragraph(tmp_path: Path) -> None:
+    questions = [{"question": "船在哪里", "answers": [{"text": text}]} for text in ("棚子", "花园")]
+    paragraphs = [{"context": "船在棚子里", "qas": questions}, {"context": "船在花园里", "qas": []}]
+    (tmp_path / "xquad.zh.json").write_text(json.dumps({"data": [{"paragraphs": paragraphs}]}))
+    assert bench("xquad", tmp_path)["figures"] == {"answers in 5 results": {"zh": 0.5}}
+
+
+def list_bearings(call: Call) -> object:
+    """Say that the statement on a knee bears on stairs, and that no other bears on anything."""
+    texts = call.data["texts"].items()
+    return {"texts": [{"n": n, "bears_on": "top floor flat, lift" if "knee" in text else ""} for n, text in texts]}
+
+
+def test_a_first_prompt_holds_an_entry_that_is_found_by_what_it_bears_on(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    case = {
+        "question": "Shall I rent the top floor flat?",
+        "deciding": "The surgeon says that my knee is worn out.",
+        "earlier": "I want to rent the top floor flat.",
+        "kind": "changed",
+    }
+    (tmp_path / "dev.json").write_text(json.dumps([case]))
+    (tmp_path / "test.json").write_text("[]")
+    flats = [f"I looked at flat {n} of a house that is for rent, {'and liked its floor, ' * 4}too." for n in range(300)]
+    note = {"at": "2025-03-04 10:00:00", "text": " ".join(flats[:150])}
+    (tmp_path / "life.json").write_text(json.dumps({"name": "Lu", "items": {"note:1": note}, "questions": []}))
+    (tmp_path / "circa").write_text("\n".join(json.dumps({"answer": text}) for text in flats[150:]))
+
+    options = [f"--life={tmp_path}/life.json", f"--replies={tmp_path}/circa", f"--records={tmp_path}", "--entries=300"]
+    (without,) = bench("first-prompt", tmp_path, *options)["figures"].values()
+    with ScriptedEndpoint(Scenario(answers={"Bearings": list_bearings})) as llm:
+        for name, value in llm.environment.items():
+            monkeypatch.setenv(name, value)
+        (figures,) = bench("first-prompt", tmp_path, *options, "--with-model")["figures"].values()
+
+    assert (without["with what decides"], without["with only the ended view"]) == (0, 1)
+    assert (figures["with what decides"], figures["with only the ended view"]) == (1, 0)
+
+
+@pytest.mark.parametrize("name", ["prefeval", "locomo", "lifebench", "xquad"])
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err

@@ -173,6 +173,18 @@ async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> N
     assert "ferries" not in ana.last_prompt
 
 
+async def test_what_an_entry_bears_on_finds_it_and_is_never_shown(ana: Ana) -> None:
+    twin = await ana.wake(VIOLIN.replace(bears_on="car radio on a long drive"))
+    await twin.memory.observe([])
+    [first, *_] = await twin.memory.selector.rank(["What shall we play on the drive?"])
+    assert first == ana.ids[VIOLIN.id]
+
+    namespace = await twin.memory.retrieval.load_namespace()
+    for memories in (await namespace.find_similar("car radio", 100), await namespace.list_all()):
+        assert memories
+        assert not any("radio" in memory.text for memory in memories)
+
+
 async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None:
     twin = await ana.wake()
     await ana.state(FERRIES)

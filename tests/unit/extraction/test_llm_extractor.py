@@ -341,6 +341,15 @@ async def test_a_statement_is_filed_only_under_a_known_category(area: object, ca
     assert found.statement.filed_under == category
 
 
+@pytest.mark.parametrize(
+    ("written", "kept"), [("gift, outing", "gift, outing"), (["gift", "outing"], "gift, outing"), (None, "")]
+)
+async def test_what_a_statement_bears_on_is_kept_and_goes_with_its_words(written: object, kept: str) -> None:
+    [found] = (await extract("Karting!", claim("like", "Karting", "karting", bears_on=written))).statements
+    assert found.statement.bears_on == kept
+    assert "gift" not in found.statement.hide_words().model_dump_json()
+
+
 @pytest.mark.parametrize("texts", [[FILLER[:9_000]], ["One.", "Two.", "Three."], ["x" * 25_000]])
 async def test_truncated_request_is_split_and_the_llm_sees_every_character_once(texts: list[str]) -> None:
     model = ScriptedExtraction(LlmTooLarge("cut"))

@@ -265,7 +265,7 @@ async def test_a_questions_searches_are_one_pass_over_the_entries(monkeypatch: p
 
 async def test_a_large_twin_answers_in_its_first_call_and_searches_further_if_it_must() -> None:
     world = make_world(model := ScriptedModel("Hello. [chat] [no statement]"))
-    bands = "\n\n".join(f"I love band {number}." for number in range(450))
+    bands = "\n\n".join(f"I love band {number}." for number in range(650))
     await world.upload("ana", "notes.txt", f"I hate cucumber.\n\n{bands}", shared=False)
     await send(world, "Which band is next?")
     [first] = model.prompts

@@ -15,6 +15,7 @@ from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
+from parley.profile.entries import Profile
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
@@ -100,6 +101,36 @@ def test_a_huge_profile_fits_the_budget_and_keeps_allergies_and_retrieved_entrie
     assert "Note 0." in prompt
     assert profile.entries[0].id not in prompt
     assert len(prompt.partition("<evidence>")[2]) < 4 * 2_100
+
+
+def make_bands(count: int) -> Profile:
+    profile = make_profile(*(Preference(subject=f"band {n}", score=1) for n in range(count)))
+    return profile.replace(entries=[entry.replace(origin="llm") for entry in profile.entries])
+
+
+def test_the_first_prompt_has_as_many_entries_as_one_without_tools_and_dates_the_far_ones_by_month() -> None:
+    request = make_request("Hi?", profile=make_bands(2_000))
+    items = read_items(build_prompt(replace(request, tools=AsyncMock())))
+    assert items == read_items(build_prompt(request))
+    assert (items[0]["heading"], items[0]["entry"][:10]) == ("Your profile, as stated in 2026-11", "Loves band")
+    assert (items[-1]["heading"], items[-1]["entry"][:10]) == ("Your profile", "2026-11-20")
+
+
+def test_a_typed_entry_is_shown_although_no_search_finds_it() -> None:
+    typed, *others = make_bands(2_000).entries
+    profile = make_profile().replace(entries=[typed.replace(origin="form"), *others])
+    request = replace(make_request("Hi?", profile=profile), nearest=[entry.id for entry in others])
+    assert "Loves band 0" in build_prompt(request)
+
+
+def test_an_ended_view_never_comes_without_the_one_that_holds() -> None:
+    old, new, *others = make_bands(500).entries
+    profile = make_profile().replace(entries=[old.replace(superseded_at=NOW, ended_by=new.id), new, *others])
+    ranks = {entry.id: rank for rank, entry in enumerate([*others[:30], old])}
+    request = replace(make_request("Hi?", profile=profile), entry_ranks=ranks)
+    prompts = [build_prompt(request, tokens) for tokens in range(500, 2_000, 20)]
+    shown = {('band 0"' in prompt, 'band 1"' in prompt) for prompt in prompts}
+    assert shown == {(False, False), (False, True), (True, True)}
 
 
 def test_the_calendar_shows_coming_dates_hides_titles_from_guests_and_admits_gaps() -> None:
