@@ -23,7 +23,6 @@ from actors.chat.confirmation import (
     list_usual,
     offer_correction,
     report_standing,
-    warn_of_conflicts,
 )
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
@@ -52,7 +51,6 @@ from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
 from parley.journal import NewEvent, StoredEvent, select
-from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.records import Memory
 from parley.schedule import DateRange
@@ -135,6 +133,7 @@ class TwinChat:
         """Answer a message of the owner or of a guest. The owner's text is streamed on its channel.
 
         What the message states is recorded after an LLM's answer, and before anything that depends on it.
+        Earlier decisions are checked against it in the background, and the inbox tells of a conflict.
 
         Args:
             search: From `plan_search`. It says what the sender may see.
@@ -160,7 +159,6 @@ class TwinChat:
         if reply.is_statement:
             await self._announce(message.event, "Learning from your message")
         exchange.recorded = await self._memory.record_message(message, states_nothing=reply.states_nothing)
-        stated = exchange.recorded.entries  # A command may take some of them back.
 
         await self._run_button_tool(exchange)
         command = reply.command if is_owner else None
@@ -172,7 +170,9 @@ class TwinChat:
             exchange.report("offer", offer_correction(exchange.recorded, exchange.fold.profile))
             if reply.leaves_unread:  # An LLM never says so: a sentence on which it fails is set aside.
                 _report_unread(exchange)
-            await self._add_warnings(exchange, stated, was_importing=was_importing)
+            if was_importing:
+                exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
+            exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
         last_words = _find_foreign_words(exchange, reply)
         answer = await self._dependencies.answerer.conclude(exchange.answer, last_words, exchange.sink)
         self._stops.pop(message.id, None)
@@ -293,18 +293,6 @@ class TwinChat:
         tools = exchange.toolbox if command.action in TASK_ACTIONS else None  # They would find what is to be forgotten.
         reply = await self._dependencies.answerer.answer(replace(request, history=(), tools=tools), exchange.sink)
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
-
-    async def _add_warnings(self, exchange: _Exchange, stated: Sequence[ProfileEntry], *, was_importing: bool) -> None:
-        """Warn of a running import, of rooms that the `stated` entries conflict with, and of limits that remain."""
-        if was_importing:
-            exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
-
-        kept_values = [entry.value for entry in exchange.recorded.entries]
-        kept = [entry for entry in stated if entry.value in kept_values]
-        conflicts = await warn_of_conflicts(self._principal.uid, kept, self._dependencies)
-        exchange.report("warning", conflicts)
-
-        exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask about a known fact as the owner, and report whether it was retrieved and used. Nothing is stored.

@@ -46,4 +46,4 @@ class VolatileWorkspace:
         raise NoWorkspace("this twin runs without a server, so it has no rooms")
 
     list_targets = report_room = list_waiting = list_tasks = mark_task = name_projects = add_task = _refuse
-    report_conflicts = offer_inquiry = send_inquiry = offer_question = offer_comment = choose = _refuse
+    offer_inquiry = send_inquiry = offer_question = offer_comment = choose = _refuse

@@ -1,6 +1,6 @@
 """Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from textwrap import shorten
@@ -26,7 +26,6 @@ from parley.plan import Decision, PlanLine
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
-from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.planning import InquiryIn, ReportItem, ask_twins
@@ -175,14 +174,6 @@ class ChatWorkspace:
     async def add_task(self, person: str, project: str, label: str, due: date | None) -> None:
         """Add a task for the person to a project's plan. Raises RequestError (403, 404, 422)."""
         await add_task(self._services, self._act_as(person), project, TaskIn(label=label, due=due))
-
-    async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
-        """Describe the decisions that conflict with the entries with these IDs, newest room first.
-
-        The person then counts as notified of them.
-        """
-        questions = await report_conflicts(self._services, self._act_as(person), person, entries)
-        return await self._cite_questions(questions)
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Have the twin make and store a recommendation, and return it as results for the chat.

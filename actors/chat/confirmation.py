@@ -1,22 +1,18 @@
-"""Say exactly what a message changed in the profile, which limits still stand, and what it conflicts with.
+"""Say exactly what a message changed in the profile, and which limits still stand.
 
 Code writes this text, so it is always true.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from actors.chat.workspace import ToolResult, join_results
-from actors.dependencies import TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.corrections import list_corrected_views
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.obstacles import may_cause_conflict
 from parley.chat import Answer, PageLink, Receipt, RecordedEntry
-from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, RetrievalError
+from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
@@ -257,17 +253,3 @@ def _list_times(value: Availability, window: Interval, timezone: str) -> list[In
     for recurrence in value.recurrences:
         times += expand(recurrence, window, ZoneInfo(value.timezone or timezone)) or ()
     return times
-
-
-async def warn_of_conflicts(person: str, entries: Sequence[ProfileEntry], dependencies: TwinDependencies) -> Answer:
-    """Describe the conflicts between new entries and rooms' results, with links. They then count as told.
-
-    The answer is empty if there are none, or if the lookup fails.
-    """
-    ids = {entry.id for entry in entries if may_cause_conflict(entry.value)}
-    results: Sequence[ToolResult] = ()
-    if ids:
-        with suppress(RetrievalError):  # the inbox then tells them
-            workspace = await dependencies.open_workspace()
-            results = await workspace.report_conflicts(person, ids)
-    return join_results("recorded", results)

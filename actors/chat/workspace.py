@@ -244,9 +244,6 @@ class Workspace(Protocol):
     async def add_task(self, person: str, project: str, label: str, due: date | None) -> None:
         """Add a task for the person to a plan, where all members read it. That is safe to repeat."""
 
-    async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
-        """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
-
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
 

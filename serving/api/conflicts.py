@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 
 RECONSIDER = "ask the group to reconsider"
 _AWAITED_ROOMS = 50
-_CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
+_CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which the caller waits.
 
 
 @operation(is_self("uid"))

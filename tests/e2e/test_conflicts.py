@@ -73,13 +73,10 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
 
     client.upload(ana, {"note.md": "I am busy on 17 June at 3pm."})
     assert client.http.get(f"/people/{ana}/questions").json() == []
-    reply = client.ask(ana, "I'm lactose intolerant btw", session_id="s")
-    assert "the group chose “pizza”" in reply["answer"]
-    assert reply["links"][-1]["fragment"] == f"#/rooms/{room}"
-    client.wait_for_projections()
-    [notice] = list_notices(client, ana)
-    assert notice["read"]
-    assert notice["text"] in reply["answer"]
+    client.ask(ana, "I'm lactose intolerant btw", session_id="s")
+    [notice] = wait_for(lambda: list_notices(client, ana), "she is told of the conflict")
+    assert "the group chose “pizza”" in notice["text"]
+    assert (notice["link"], notice["read"]) == (f"#/rooms/{room}", False)
     assert client.room(room) == decided
     assert not list_notices(client, ben)
     assert list_invitations() == [("CONFIRMED", "pizza")]
@@ -128,7 +125,8 @@ def test_all_who_have_a_conflict_share_one_unnamed_room_while_it_is_open(client:
     ask = {"question": f"{room}:conflict", "answer": RECONSIDER}
     assert_problem(client.http.post(f"/people/{ben}/answers", json=ask), 404)
     for person in (ana, ben):
-        assert f"you can {RECONSIDER}" in client.ask(person, "I hate sushi.")["answer"]
+        client.ask(person, "I hate sushi.")
+    wait_for(lambda: list_notices(client, ana) and list_notices(client, ben), "both are told")
     [second] = {client.api.answer_question(person, **ask).room_id for person in (ben, ben, ana)}
 
     state = wait_for_count(client, second)
@@ -169,9 +167,10 @@ def test_a_guest_with_a_conflict_is_told_to_turn_to_a_member(server: RunningServ
         assert choir.read(room)["status"] == "closed"
         choir.join("gus", link).raise_for_status()
 
-        assert "tell one of them" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
+        gus.ask(uid, "I'm allergic to peanuts.")
         assert_problem(choir["ana"].http.get(f"/people/{uid}/questions"), 403)
-        [asked] = gus.api.list_questions(uid)
+        [asked] = wait_for(lambda: gus.api.list_questions(uid), "he is told of the conflict")
+        assert "tell one of them" in asked.text
         assert not asked.answers
         assert_problem(gus.http.post(f"/people/{uid}/answers", json={"question": asked.id, "answer": RECONSIDER}), 409)
 

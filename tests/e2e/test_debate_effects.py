@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from threading import Event
 from typing import Any
 
 import pytest
@@ -9,7 +10,8 @@ import pytest
 from tests.e2e import stores
 from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
+from tests.patience import PATIENCE_S
 
 HEADLINE = "We cook a stew on 16 June."
 FACTS = {
@@ -214,3 +216,24 @@ def test_a_debate_waits_for_a_message_that_is_being_read(cooks: Cooks, llm: Scri
 
     llm.unavailable_for = set()
     wait_for(lambda: cooks["ana"].room(room)["debate"]["proposal"], "the debate goes on")
+
+
+def test_the_chat_goes_on_while_a_decision_is_checked_against_a_new_limit(cooks: Cooks, llm: ScriptedEndpoint) -> None:
+    cooks.agree(cooks.debate())
+    cooks.wait_for_jobs()
+    is_asked, may_answer, has_answered = Event(), Event(), Event()
+
+    def hold(_: Call) -> None:
+        is_asked.set()
+        may_answer.wait(PATIENCE_S)
+        has_answered.set()
+
+    llm.play(Scenario(answers={"Judgements": hold}))
+    cooks.say("ben", "I am allergic to peanuts.")
+    assert is_asked.wait(PATIENCE_S)
+    assert cooks.say("ben", "I love leeks.")["recorded"]
+    assert "leeks" in cooks.say("ben", "Do I love leeks?")["answer"]
+    assert not has_answered.is_set()
+
+    may_answer.set()
+    assert "peanut" in cooks.read_notice("ben", "conflict")

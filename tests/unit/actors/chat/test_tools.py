@@ -77,16 +77,6 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     assert "4711" not in str(model.prompts)
 
 
-async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
-    world, _, workspace = set_up("I see. [statement]")
-    links = tuple(PageLink(label=room, fragment=f"#/rooms/{room}") for room in ("Dinner", "Picnic"))
-    workspace.report_conflicts.return_value = [ToolResult(f"{link.label} conflicts.", link=link) for link in links]
-    answer = await send(world, "I am allergic to peanuts.")
-    assert answer.full_text.endswith("Dinner conflicts.\nPicnic conflicts.")
-    assert answer.links == links
-    assert "".join(world.streamed) == answer.text
-
-
 async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner() -> None:
     world = make_world()
     workspace = AsyncMock(Workspace)
