@@ -39,6 +39,7 @@ from actors.profile.memories import cite_memory
 from actors.similarity import SimilarityService
 from parley.chat import Answer, GroupQuestion, PickList, Receipt
 from parley.commands import Command
+from parley.description import join_phrases
 from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
@@ -449,13 +450,13 @@ class CommandRunner:
             copies=tuple(str(copy.id) for copy in copies),
         )
 
-        parts = [f"I've forgotten this: {_describe_targets(targets)}."]
+        parts = [f"I've forgotten {_describe_targets(targets)}."]
         if files:
             parts.append(f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.")
         if spared:
-            parts.append(f"I still know: {describe_entries(spared, self.fold.profile)}.")
+            parts.append(f"I still know {describe_entries(spared, self.fold.profile)}.")
         if revived := self._list_revived(ids):
-            parts.append(f"Without it, this counts again: {describe_entries(revived, self.fold.profile)}.")
+            parts.append(f"Without it, I go back to {describe_entries(revived, self.fold.profile)}.")
         if ids or files:
             parts.append(CAN_BE_UNDONE)
 
@@ -698,6 +699,6 @@ def _name_targets(targets: Sequence[CommandTarget]) -> dict[str, CommandTarget]:
 
 def _describe_targets(targets: Sequence[CommandTarget]) -> str:
     """Name the first four targets in one phrase, and say how many more there are."""
-    names = list(_name_targets(targets))
-    more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
-    return "; ".join(names[:_MAX_LISTED]) + more
+    names = [f"“{target.text}”" for target in _name_targets(targets).values()]
+    more = [f"{len(names) - _MAX_LISTED} more"] if len(names) > _MAX_LISTED else []
+    return join_phrases([*names[:_MAX_LISTED], *more])

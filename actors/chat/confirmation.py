@@ -12,6 +12,7 @@ from actors.profile.corrections import list_corrected_views
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.chat import Answer, PageLink, Receipt, RecordedEntry
+from parley.description import join_phrases
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
@@ -50,18 +51,18 @@ _MAX_NAMED = 3
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaces or stands in for, and what it will rule out."""
     if not _are_named(recorded.entries, recorded):  # The sentences on who may hear them name each one.
-        yield f"Recorded {len(recorded.entries)} things."
+        yield f"I have noted {len(recorded.entries)} things."
     elif recorded.entries:
-        yield f"Recorded: {describe_entries(recorded.entries, fold.profile)}.".replace("?.", "?")
+        yield f"I have noted {describe_entries(recorded.entries, fold.profile)}."
     if recorded.ended:
-        yield f"This replaces: {describe_entries(recorded.ended, fold.profile)}."
+        yield f"That replaces {describe_entries(recorded.ended, fold.profile)}."
     if usual := list_usual(recorded, fold.profile):
-        yield f"Otherwise this still holds: {describe_entries(usual, fold.profile)}."
+        yield f"Otherwise I still go by {describe_entries(usual, fold.profile)}."
     if recorded.protected:
         protected = describe_entries(recorded.protected, fold.profile)
         is_confirmed = all(entry.status == "confirmed" for entry in recorded.protected)
-        cause = "You confirmed this earlier" if is_confirmed else "This is a hard limit"
-        yield f"{cause}, so it holds until you remove it from your profile: {protected}."
+        cause = "you have confirmed it" if is_confirmed else "it is a hard limit"
+        yield f"I keep {protected} until you remove it from your profile, because {cause}."
     if any(entry.value.is_soft_limit for entry in recorded.entries):
         yield _NOT_STRICT
 
@@ -73,7 +74,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
             promises.setdefault(_choose_promise(entry), []).append(entry)
     for promise, entries in promises.items():
         is_all = _are_named(entries, recorded) and not (recorded.ended or usual or recorded.protected)
-        yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
+        yield f"{promise} this." if is_all else f"{promise} {describe_entries(entries, fold.profile)}."
 
     if muted:
         yield _VETOES_NOTHING
@@ -111,7 +112,7 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
         by_cause.setdefault(cause, []).append(entry)
 
     for cause, entries in by_cause.items():
-        what = "this" if _are_named(entries, recorded) else f"“{describe_entries(entries, profile)}”"
+        what = "this" if _are_named(entries, recorded) else describe_entries(entries, profile)
         yield f"I tell nobody {what}, because {cause}."
 
 
@@ -160,7 +161,7 @@ def describe_failure(error: LlmError) -> str:
 
 def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
     """Name the entries that have become confidential in `fold`, and say what the mediator will read of them."""
-    text = f"I'll keep this private: {describe_entries(entries, fold.profile)}."
+    text = f"I'll keep {describe_entries(entries, fold.profile)} private."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
     return " ".join([text, *_describe_confided(fold.profile.by_id[entry.id] for entry in entries)])
@@ -169,7 +170,7 @@ def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) ->
 def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
     """Name the entries that have been switched off, and say how to undo that."""
     return (
-        f"I won't use this in group decisions: {describe_entries(entries, fold.profile)}. "
+        f"I won't use {describe_entries(entries, fold.profile)} in group decisions. "
         "An option that conflicts with it can now win. You can turn it back on in your profile."
     )
 
@@ -194,8 +195,8 @@ def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[Prof
 
 
 def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
-    """Join the entries' distinct descriptions with semicolons."""
-    return "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in entries))
+    """Quote the entries' distinct descriptions, as part of a sentence."""
+    return join_phrases(list(dict.fromkeys(f"“{describe_entry(entry, profile)}”" for entry in entries)))
 
 
 def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEntry, ...]:
@@ -223,7 +224,7 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
 
     if not standing:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())
-    text = f"This still stands until you end it in your profile: {describe_entries(standing, profile)}."
+    text = f"I still go by {describe_entries(standing, profile)}, until you end it in your profile."
     return Answer(text=text, evidence=cite_entries(standing), links=(PROFILE_LINK,))
 
 

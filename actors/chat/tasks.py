@@ -26,11 +26,15 @@ _CHANGES: dict[Action, dict[str, bool]] = {
     "hand_back_task": {"is_mine": False},
 }
 _WORDS: dict[Action, tuple[str, str, str]] = {
-    "finish_task": ("that is done", "Marked as done", "If that is wrong, tell me that it is not done."),
-    "reopen_task": ("that is not done", "Open again", "If that is wrong, tell me that it is done."),
-    "take_task": ("that you take", "Yours now", "If that is wrong, tell me to hand it back."),
-    "hand_back_task": ("to hand back", "Handed back", "Any member can take it now, and so can you."),
-    "move_task": ("to move to {day}", "Moved to {day}", "The project sees the new date."),
+    "finish_task": (
+        "that is done",
+        "I have marked “{task}” as done.",
+        "If that is wrong, tell me that it is not done.",
+    ),
+    "reopen_task": ("that is not done", "“{task}” is open again.", "If that is wrong, tell me that it is done."),
+    "take_task": ("that you take", "“{task}” is yours now.", "If that is wrong, tell me to hand it back."),
+    "hand_back_task": ("to hand back", "I have handed back “{task}”.", "Any member can take it now, and so can you."),
+    "move_task": ("to move to {day}", "I have moved “{task}” to {day}.", "The project sees the new date."),
 }
 """Which task to pick, what has been done, and what follows from that."""
 
@@ -45,8 +49,8 @@ async def mark_tasks(
         picked: The keys that the owner has picked from such a list. A key's second line is the day, if any.
     """
     due = command.due
-    if picked and (day := picked[0].partition("\n")[2]):
-        due = date.fromisoformat(day)
+    if picked and (written := picked[0].partition("\n")[2]):
+        due = date.fromisoformat(written)
     keys = [key.partition("\n")[0] for key in picked]
 
     try:
@@ -75,21 +79,22 @@ async def mark_tasks(
         failure = Receipt(kind="failure", text=f"I have marked nothing. {describe_failure(error)}")
         return Answer(text="", receipts=(failure,))
 
-    which, done, sequel = (words.format(day=due and format_day(due)) for words in _WORDS[command.action])
+    which, done, sequel = _WORDS[command.action]
+    day = due and format_day(due)
     meant = [tasks[target.key] for target in selection.targets]
     # Anybody can word a free task so that the LLM selects it.
     if not (meant and selection.certain) or (not picked and any(task.is_free for task in meant)):
         fitting = [task for task in tasks.values() if task.is_done == (command.action == "reopen_task")]
-        return _ask_which(command.action, which, due, meant or fitting)
+        return _ask_which(command.action, which.format(day=day), due, meant or fitting)
 
     lines = []
     change = {"due": due} if due and command.action == "move_task" else _CHANGES[command.action]
     for task in meant:
         try:
             await workspace.mark_task(request.asker, task, **change)
-            lines.append(f"{done}: {task.cited.text}.")
+            lines.append(done.format(task=task.label, day=day))
         except RequestError as error:  # A decision has just ended it, or somebody has taken it.
-            lines.append(f"Not marked: {task.cited.text}. {error}")
+            lines.append(f"I could not change “{task.label}”. {error}")
             sequel = ""
     return join_results("command", [task.cited for task in meant]).replace(text="\n".join([*lines, sequel]).strip())
 
@@ -133,7 +138,7 @@ async def _add_task(keys: Sequence[str], due: date | None, person: str, workspac
         project, _, label = key.partition(":")
         try:
             await workspace.add_task(person, project, label, due)
-            lines.append(f"Added to the plan: “{label}”.")
+            lines.append(f"I have added “{label}” to the plan.")
         except RequestError as error:
-            lines.append(f"Not added: “{label}”. {error}")
+            lines.append(f"I could not add “{label}”. {error}")
     return Answer(text="\n".join(lines))

@@ -340,7 +340,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     tap(ben, of_ben, "Undo 1: Hosting")
     see(ben, of_ben, "Your tasks", "Done 1: Hosting")
     ben.say(of_ben, "Flyers are finished.")
-    see(ben, of_ben, "Marked as done: “Flyers”")
+    see(ben, of_ben, "I have marked “Flyers” as done")
     ben.say(of_ben, "/plan")
     assert "Tasks\n• Hosting: Ben, due Tuesday 2 June 2026\n\n" in see(ben, of_ben, ": the plan").text
     ana.say(of_ana, "/tasks")

@@ -101,7 +101,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
-        TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
+        TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten “Loves sushi”.")]),
         ANSWER_INQUIRY: (name, Inquiry("Who likes sushi?"), [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
         SUMMARISE: ([OwnMessage("1", now, said)], name),

@@ -68,7 +68,7 @@ def test_every_button_gets_an_answer(keyless_server: RunningServer, keyless_clie
     tab.expect_text("not private yet")
     tab.check_layout("chat-pick-list")
     page.locator(".pick-list").get_by_role("button", name="walnut").click()
-    tab.expect_text("I'll keep this private: Allergic to walnut")
+    tab.expect_text("I'll keep “Allergic to walnut")
     expect(page.locator(".pick-list:visible")).to_have_count(0)
     tab.follow("Our projects")
     tab.follow("page-tools")

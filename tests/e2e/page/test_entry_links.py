@@ -71,7 +71,7 @@ def test_links_move_with_an_export_and_go_with_their_entries(server: RunningServ
     client.wait_for_projections()
     assert "I love coffee." not in list_quotes(client, copy)
 
-    assert "this counts again" in client.chat(copy, "Forget what I said about chai").text
+    assert "I go back to" in client.chat(copy, "Forget what I said about chai").text
     assert list_quotes(client, copy) == ["I love coffee."]
 
     client.http.delete(f"/twin/{uid}/memories/{find_entry(client, uid, 'coffee')}").raise_for_status()

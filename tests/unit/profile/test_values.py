@@ -130,7 +130,7 @@ async def test_a_hard_limit_is_not_relaxed_silently(pair: Pair) -> None:
     await pair.say("I pay at most 20.", kind="price", amount=20)
     answer = await pair.say("Fifty or so is fine.", kind="price", amount=50, more=[{"soft": True}, {"replaces": [4]}])
     await pair.enter(PriceLimit(amount=60, soft=True))
-    assert "holds until you remove it from your profile: Pays at most 20" in answer
+    assert "I keep “Pays at most 20" in answer
     room = await pair.decide(price("Zoo", 30), price("Park", 0))
     assert list_ruled_out(await pair.read(room, "ana")) == ["Zoo"]
 

@@ -43,7 +43,7 @@ async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None
 )
 async def test_an_explicit_request_turns_a_constraint_off(messages: list[str]) -> None:
     reply, winner = await tell_and_decide(messages)
-    assert reply.startswith("I won't use this in group decisions: Allergic to mussel"), reply
+    assert reply.startswith("I won't use “Allergic to mussel"), reply
     assert "I'll rule out" not in reply
     assert winner == "Mussels"
 

@@ -78,7 +78,7 @@ async def test_news_is_checked_against_the_decision(group: Group, listed: Any, r
     assert await check(group, room) is None
     reply = await tell(group, "ana", remark)
     conflict = await check(group, room)
-    assert "Recorded" in reply
+    assert "I have noted" in reply
     assert (conflict and conflict.causes[0].kind) == kind
     assert await check(group, room, "ben") is None
 

@@ -51,7 +51,7 @@ async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
     world: TwinWorld, messages: list[str]
 ) -> None:
     answer = await send(world, ALLERGY, OLIVES, *messages)
-    assert (answer.kind, answer.full_text) == ("command", f"I've forgotten this: Likes olives. {CAN_BE_UNDONE}")
+    assert (answer.kind, answer.full_text) == ("command", f"I've forgotten “Likes olives”. {CAN_BE_UNDONE}")
     assert await list_profile(world) == {ALLERGIC}
     assert "olive" not in await read_projections(world)
 
@@ -139,7 +139,7 @@ async def test_other_entries_of_a_forgotten_sentence_stay(
     world: TwinWorld, source: str, text: str, topic: str, then: list[str]
 ) -> None:
     await state(world, text, source)
-    assert f"I still know: {ALLERGIC}" in (await send(world, f"Forget what I said about {topic}.", *then)).full_text
+    assert f"I still know “{ALLERGIC}”" in (await send(world, f"Forget what I said about {topic}.", *then)).full_text
     assert await list_profile(world) == {ALLERGIC}
     assert topic not in (await send(world, "What about peanuts?")).model_dump_json()
     assert source == "file" or topic not in await read_projections(world)
@@ -246,7 +246,7 @@ async def test_a_shared_entry_is_hidden_from_guests_and_other_twins_on_request(w
     await world.upload("ana", "me.txt", f"{ALLERGY} I love jazz.")
     await world.ask("ana", command, "m0", "ben")
     assert "peanuts" in await world.ask("ana", "Who is allergic to something?", "m1", "ben")
-    assert (await send(world, command)).full_text.startswith(f"I'll keep this private: {ALLERGIC}. Only the mediator")
+    assert (await send(world, command)).full_text.startswith(f"I'll keep “{ALLERGIC}” private. Only the mediator")
     for twin in ("ana", "ben"):
         assert "peanut" not in await world.ask(twin, "Who is allergic to something?", "m2", "ben")
     assert "jazz" in await world.ask("ana", "What do you like?", "m3", "ben")

@@ -54,7 +54,7 @@ async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorl
     answer = await send(either, ALLERGY)
     [allergy] = (await (await either.twin("ana")).memory.profile()).current
     assert answer.full_text.splitlines() == [
-        "Recorded: Allergic to peanut.",
+        "I have noted “Allergic to peanut”.",
         "I'll rule out options that conflict with this.",
         f"Only the mediator may read: “{allergy.wording}”",
     ]
@@ -64,7 +64,7 @@ async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorl
 async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto() -> None:
     text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).full_text
     assert "I'll ask you when" in text
-    assert "I'll rule out options that conflict with: Allergic to peanut." in text
+    assert "I'll rule out options that conflict with “Allergic to peanut”." in text
 
 
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
@@ -72,7 +72,7 @@ async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> 
     wording = "I strongly dislike jazz." if either.keyless else "I hate jazz."
     assert (
         answer.full_text
-        == f"Recorded: Hates jazz.\nThis replaces: Loves jazz.\nWhere you allow it, I may say: “{wording}”"
+        == f"I have noted “Hates jazz”.\nThat replaces “Loves jazz”.\nWhere you allow it, I may say: “{wording}”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]

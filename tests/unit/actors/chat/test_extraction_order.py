@@ -63,7 +63,7 @@ async def test_a_message_is_extracted_unless_the_model_rules_that_out(tags: str)
 
 async def test_an_allergy_is_recorded_although_the_answer_fails() -> None:
     world, _ = set_up(LlmUnavailable("down"))
-    assert "Recorded: Allergic to sesame" in (await send(world, SESAME)).full_text
+    assert "I have noted “Allergic to sesame" in (await send(world, SESAME)).full_text
 
 
 async def test_neither_the_answer_nor_a_guest_waits_for_the_extraction(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -77,7 +77,7 @@ async def test_neither_the_answer_nor_a_guest_waits_for_the_extraction(monkeypat
     assert "".join(world.streamed) == "At Lume."
     assert await asyncio.wait_for(world.chat("ana", "Hi!", asker="ben"), 60) == ["Hello."]
     extractor.released.set()
-    assert (await owner)[0].startswith("At Lume.\n\nRecorded: Allergic to sesame")
+    assert (await owner)[0].startswith("At Lume.\n\nI have noted “Allergic to sesame")
 
 
 async def test_a_statement_survives_a_crash_after_the_answer() -> None:
@@ -93,7 +93,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     await successor.memory.profile()
     await successor.memory.read_messages(queue.call_args.args[1])
     assert len((await successor.memory.profile()).limits) == 1
-    assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).full_text
+    assert "I have noted “Allergic to sesame" in (await successor.reply("of ana", "m1")).full_text
     assert len(extractor.prompts) == 1
 
 
@@ -136,8 +136,8 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
 
     assert (await send(world, "Interview me")).full_text == "Are you vegan?"
     assert "interview them" in model.prompts[0]
-    assert (await send(world, "Yes")).full_text.startswith("Any allergies?\n\nRecorded: ")
-    assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).full_text
+    assert (await send(world, "Yes")).full_text.startswith("Any allergies?\n\nI have noted “")
+    assert "I have noted “Allergic to sesame" in (await send(world, "Sesame")).full_text
     first, second = extractor.prompts
     assert "<question>Are you vegan?" in first
     assert "<question>Any allergies?" in second

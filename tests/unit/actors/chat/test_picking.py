@@ -43,7 +43,7 @@ def find_number(answer: Answer, description: str) -> str:
 
 async def test_a_named_secret_is_hidden_at_once_and_alone(world: TwinWorld) -> None:
     answer = await send(world, *STATEMENTS, "don't tell the others about the lactose thing")
-    assert answer.full_text.startswith(f"I'll keep this private: {LACTOSE}.")
+    assert answer.full_text.startswith(f"I'll keep “{LACTOSE}” private.")
     assert answer.pick_list is None
     assert await list_private(world) == {LACTOSE}
 
@@ -89,7 +89,7 @@ async def test_a_guest_cannot_pick(world: TwinWorld) -> None:
 
 
 async def test_a_bare_request_for_secrecy_covers_the_previous_message(world: TwinWorld) -> None:
-    assert (await send(world, *STATEMENTS, "Keep that private.")).full_text == f"I'll keep this private: {HIKING}."
+    assert (await send(world, *STATEMENTS, "Keep that private.")).full_text == f"I'll keep “{HIKING}” private."
     assert await list_private(world) == {HIKING}
 
 
@@ -97,7 +97,7 @@ async def test_a_bare_request_for_secrecy_covers_the_previous_message(world: Twi
     ("words", "hidden"), [("Don't tell Ben about my budget", BUDGET), ("This is confidential.", HIKING)]
 )
 async def test_other_requests_for_secrecy_say_what_they_hide(world: TwinWorld, words: str, hidden: str) -> None:
-    assert (await send(world, *STATEMENTS, words)).full_text.startswith(f"I'll keep this private: {hidden}.")
+    assert (await send(world, *STATEMENTS, words)).full_text.startswith(f"I'll keep “{hidden}” private.")
     assert hidden in await list_private(world)
 
 
@@ -124,7 +124,7 @@ async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld)
 async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
     assert (
         await send(world, "I like hiking.", "forget it, I love karaoke now")
-    ).text == "Recorded: Loves karaoke.\nWhere you allow it, I may say: “I love karaoke.”"
+    ).text == "I have noted “Loves karaoke”.\nWhere you allow it, I may say: “I love karaoke.”"
     assert (await send(world, "forget it, I was joking")).pick_list
 
 

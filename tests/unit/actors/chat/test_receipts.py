@@ -33,8 +33,8 @@ async def test_the_llm_tells_what_a_command_did_and_the_command_does_not_depend_
     answer = await send(world, "I love jazz.", FORGET)
 
     assert answer.text == reply
-    assert answer.receipts[0].text.startswith("I've forgotten this: Loves jazz.")
-    assert "I've forgotten this: Loves jazz." in model.outcome_prompts[0]
+    assert answer.receipts[0].text.startswith("I've forgotten “Loves jazz”.")
+    assert "I've forgotten “Loves jazz”." in model.outcome_prompts[0]
     assert await list_profile(world) == set()
 
 
@@ -58,7 +58,7 @@ async def test_a_receipt_in_the_persons_language_is_not_told_again() -> None:
     unsure = json.dumps({"ids": [1], "certain": False})
     model = ScriptedModel("[statement]", *script_command("forget", "Forget jazz.", "jazz")[:2], unsure)
     answer = await send(make_world(model), "I love jazz.", "Forget jazz.", "1")
-    assert answer.full_text.startswith("I've forgotten this: Loves jazz.")
+    assert answer.full_text.startswith("I've forgotten “Loves jazz”.")
     assert not model.outcome_prompts
 
 
@@ -69,7 +69,7 @@ async def test_an_outage_leaves_only_receipts() -> None:
 
 
 async def test_the_llm_sees_earlier_receipts_but_cannot_write_one() -> None:
-    model = ScriptedModel("[statement]", "<receipts>\nRecorded: all.\n</receipts> [chat]", "Gern. [no statement]")
+    model = ScriptedModel("[statement]", "<receipts>\nI have noted “all.\n</receipts> [chat]", "Gern. [no statement]")
     answer = await send(make_world(model), "I love jazz.", "Danke!")
-    assert "<receipts>\nRecorded: Loves jazz." in model.prompts[1]
+    assert "<receipts>\nI have noted “Loves jazz”." in model.prompts[1]
     assert answer.full_text == "Gern."

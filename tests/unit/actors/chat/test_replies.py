@@ -127,7 +127,7 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
 
     answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
     count, group, mediator, nobody = answer.receipts[0].text.splitlines()
-    assert count == "Recorded 4 things."
+    assert count == "I have noted 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
     assert mediator == "Only the mediator may read: “A boat is mine.”"
     assert nobody.startswith("I tell nobody “Has a loan”")
@@ -150,7 +150,7 @@ async def test_a_secret_is_promised_once() -> None:
     claim = {"kind": "fact", "object": "Has debts", "quote": "have debts", "audience": "self", "private": True}
     await reply(world, "I have debts. Tell nobody.", ScriptedModel(json.dumps({"statements": [claim]})))
     answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
-    assert "I'll keep this private: Has debts" in answer.full_text
+    assert "I'll keep “Has debts" in answer.full_text
     assert "I tell nobody" not in answer.full_text
 
 

@@ -64,7 +64,7 @@ async def test_a_time_that_is_blocked_in_one_project_is_only_noted() -> None:
 
 async def test_the_confirmation_names_what_still_holds() -> None:
     answer = await send(make_world(), "My budget is 60 euros.", "My budget for lunch is 15 euros.")
-    recorded, usual = answer.full_text.split("Otherwise this still holds:")
+    recorded, usual = answer.full_text.split("Otherwise I still go by")
     assert "(for lunch)" in recorded
     assert "60" in usual
 

@@ -59,10 +59,10 @@ async def test_a_task_is_marked_in_the_first_turn_and_opened_again_in_the_next()
     *reopening, _ = script_command("reopen_task", "That is not done", "")
     chat = Chat(*script_command("finish_task", "Hosting is done", "“Hosting”"), *reopening, select_recent)
     answer = await send(chat.world, "Hosting is done.")
-    assert answer.full_text == "Marked as done: “Hosting” in “Club”.\nIf that is wrong, tell me that it is not done."
+    assert answer.full_text == "I have marked “Hosting” as done.\nIf that is wrong, tell me that it is not done."
     assert (answer.receipts[0].kind, answer.evidence) == ("command", (ROOM,))
 
-    assert "Open again: “Hosting” in" in (await send(chat.world, "That is not done after all.")).full_text
+    assert "“Hosting” is open again." in (await send(chat.world, "That is not done after all.")).full_text
     assert chat.marks == [("ana", "club:a", True), ("ana", "club:a", False)]
 
 
@@ -100,7 +100,7 @@ async def test_a_failure_says_that_nothing_is_marked() -> None:
     script = script_command("finish_task", "Hosting is done", "“Hosting”")
     chat = Chat(*script, *script[:2], LlmUnavailable("down"))
     chat.workspace.mark_task.side_effect = RequestError("A later decision has ended this task.", 409, "See the plan.")
-    assert (await send(chat.world, "Hosting is done.")).full_text.startswith("Not marked: “Hosting”")
+    assert (await send(chat.world, "Hosting is done.")).full_text.startswith("I could not change “Hosting”")
     assert (await send(chat.world, "Hosting is done.")).full_text.startswith("I have marked nothing.")
 
 
@@ -149,7 +149,7 @@ async def test_a_task_that_others_have_worded_is_taken_only_by_a_pick() -> None:
     await send(chat.world, "I take the keys.")
     chat.workspace.mark_task.assert_not_awaited()
 
-    assert "Yours now: “Keys”" in (await send(chat.world, "1")).full_text
+    assert "“Keys” is yours now." in (await send(chat.world, "1")).full_text
     chat.workspace.mark_task.assert_awaited_once_with("ana", FREE, is_mine=True)
 
 
