@@ -8,7 +8,7 @@ let isAlwaysShown = false;
 let isOperator = false;
 
 /** @param {Api.ServerOut} server */
-const summarise = ({ model }) => (model ? `LLM: ${model}` : "Offline mode: no LLM is connected");
+const summarise = ({ model }) => (model ? `AI model: ${model}` : "Offline mode: no LLM is connected");
 
 /** @param {Api.ServerOut} server */
 function describeTrouble({ llm, llm_budget, llm_budget_notice }) {

@@ -1,6 +1,6 @@
 // The interview's last step: how far the twin may go, in each project for which its person has not chosen.
 
-import { get } from "../lib/api.js";
+import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, button } from "../lib/widgets.js";
 import { renderChoice, renderModes } from "../privacy/choice.js";
@@ -33,7 +33,9 @@ export function renderInterviewEnd(me, projects) {
           )
         : h("p", NO_PROJECT),
       actions(
-        h("a.button.primary", { href: "#/projects" }, "Go to our projects"),
+        projects.length === 1
+          ? h("a.button.primary", { href: path`#/projects/${projects[0].id}` }, `Continue to ${projects[0].title}`)
+          : h("a.button.primary", { href: "#/projects" }, "Go to our projects"),
         h("a", { href: "#/profile" }, "Check what it has learned"),
       ),
     );

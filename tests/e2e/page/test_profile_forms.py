@@ -104,7 +104,7 @@ def test_a_budget_can_be_added_and_changed(server: RunningServer, client: ApiCli
     tab.page.goto(f"{server.url}/#/projects/{client.create_project('ruled', 'rula')}/settings")
     tab.press("New budget")
     save_entry(tab, {"At most": "3000"})
-    tab.press("Change", tab.page.get_by_role("listitem").filter(has_text="3000"))
+    tab.press("Budget: at most 3000 EUR in total")
     tab.check_layout("project-rule")
     save_entry(tab, {"At most": "2000"})
     assert [note.text for note in client.api.list_context("ruled")] == [

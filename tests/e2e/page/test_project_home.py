@@ -128,6 +128,24 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
     expect(tab.page.get_by_label("Your message")).to_be_focused()
 
 
+def test_the_owner_edits_the_title_and_a_note_in_place(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    ana, ben = client.create_group("home-edit", {"ana": {}, "ben": {}})
+    client.api.add_context("home-edit", text="We have ten hours.")
+    tab.open_as(ana, f"{server.url}/#/projects/home-edit/settings")
+    tab.press("Home-Edit")
+    tab.type("Title", "Our site")
+    expect(tab.page.locator(":modal")).to_have_count(0)
+    tab.check_layout("home-editing")
+    tab.press("Save")
+    expect(tab.page.get_by_role("heading", level=1)).to_have_text("Our site")
+    assert client.api.get_project("home-edit").members == [ana, ben]
+
+    tab.press("We have ten hours.")
+    tab.type("Note", "We have twelve hours.")
+    tab.press("Save")
+    expect(tab.page.get_by_role("button", name="We have twelve hours.")).to_be_visible()
+
+
 def test_a_lone_organiser_has_one_link_to_send(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     [ana] = client.create_group("home-alone", {"ana": {}})
     link = client.api.create_link("home-alone")
