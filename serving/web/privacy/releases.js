@@ -143,7 +143,7 @@ export async function openReleases(me, reload, only) {
     await reload();
     dialog.close();
   };
-  const title = only ? WHERE : "Where may your twin speak from each source?";
+  const title = only ? WHERE : "Where may your twin repeat your views?";
   const dialog = openDialog(title, renderReleaseForm(me, releases, projects, finish));
 }
 

@@ -88,7 +88,7 @@ def test_an_imported_source_is_asked_about_once(server: RunningServer, client: A
     client.create_project("wanda-club", uid)
 
     tab.open_as(uid, f"{server.url}/#/inbox")
-    question = tab.page.get_by_role("group", name="Where may your twin speak")
+    question = tab.page.get_by_role("group", name="Where may your twin repeat")
     expect(question.get_by_text("I love")).to_have_count(5)
     tab.check_layout("inbox-release")
     tab.press("Show all 6", question)

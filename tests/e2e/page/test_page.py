@@ -170,7 +170,6 @@ def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.press("Change", tab.entry("Likes grilled halloumi"))
     tab.page.get_by_role("dialog").get_by_role("combobox").select_option(label="Never said")
     tab.expect_text("Saved.")
-    tab.press("Close")
     tab.check_layout("profile")
     tab.type("Search entries", "sardines")
     tab.change_entry("Loves grilled sardines", "Not me")
@@ -282,7 +281,7 @@ def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab:
     for name, value in {"name": "Home", "url": "https://10.0.0.1/", "username": "cal", "password": "hidden"}.items():
         tab.page.get_by_role("dialog").locator(f"[name={name}]").fill(value)
     tab.page.get_by_label("Write my decisions").check()
-    tab.page.get_by_role("group", name="Where may your twin speak").get_by_role("checkbox").check()
+    tab.page.get_by_role("group", name="Where may your twin repeat").get_by_role("checkbox").check()
     tab.check_layout("caldav")
     tab.press("Connect")
     tab.expect_text("private network")
