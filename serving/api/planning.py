@@ -10,7 +10,7 @@ from actors.comparison import BriefPoint, BriefQuote, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names
-from negotiation.shared.parsing.suggestions import SUGGEST_QUESTIONS, SuggestedQuestions
+from negotiation.shared.parsing.job import SUGGEST_QUESTIONS, SuggestedQuestions
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS

@@ -1,4 +1,4 @@
-"""The `parse` job: read a question."""
+"""The `parse` job: read a question, or suggest some."""
 
 from dataclasses import dataclass
 from typing import override
@@ -7,10 +7,13 @@ from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.lists import take_as_given
 from negotiation.shared.parsing.llm import read_question
+from negotiation.shared.parsing.prompts import SUGGEST_QUESTIONS_PROMPT
 from parley.attributes import TOPICS
 from parley.errors import LlmError, LlmRefusal, RequestError
+from parley.llm.answers import ask, compose_prompt
 from parley.llm.job import Job
 from parley.ports import ChatModel
+from parley.records import Value
 
 
 @dataclass(frozen=True)
@@ -44,4 +47,16 @@ class PlanParser(QuestionParser):
         return ParsedQuestion(timezone=request.timezone, parsed_by="model")
 
 
+class SuggestedQuestions(Value):
+    """Questions that a group could decide."""
+
+    questions: tuple[str, ...]
+
+
+async def _suggest_questions(model: ChatModel, description: str) -> SuggestedQuestions:
+    """Have the LLM write a few questions from a project's description."""
+    return await ask(model, compose_prompt(SUGGEST_QUESTIONS_PROMPT, {"project": description}), SuggestedQuestions)
+
+
 PARSE = Job("parse", llm=read_question, test=check_ability)
+SUGGEST_QUESTIONS = Job("parse", llm=_suggest_questions)

@@ -26,6 +26,7 @@ import { renderSampleGuide } from "./sample.js";
 const POLL_SECONDS = 4;
 const LINES_PER_POLL = 100; // A longer plan is loaded less often, since each load has all of it.
 const VISIBLE_WAITING = 3;
+const MAX_EXAMPLES = 3;
 /** They fit any project, and need no LLM. */
 const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Who does what: research (4 h), first draft (6 h)?"];
 
@@ -187,7 +188,8 @@ function createAskBox(project) {
   const suggest = async (description) => {
     described = description;
     const suggested = await get("/projects/{id}/suggestions", { id: project }).catch(() => null);
-    if (described === description) offer(suggested?.questions.length ? suggested.questions : EXAMPLES);
+    if (described === description)
+      offer(suggested?.questions.length ? suggested.questions.slice(0, MAX_EXAMPLES) : EXAMPLES);
   };
   const examples = h(
     ".stack.examples",

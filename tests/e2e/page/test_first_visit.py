@@ -127,7 +127,8 @@ def test_the_description_suggests_questions_once_and_delays_nothing(
     tab.page.route("**/suggestions", lambda route: held.append(route), times=1)
     tab.open_as(members[1], f"{server.url}/#/projects/bees")
     tab.press("Shall we meet on Tuesday or Thursday?")
-    wait_for(lambda: tab.page.title() and held, "the page asks for suggestions")[0].continue_()
+    wait_for(lambda: tab.page.title() and held, "the page asks for suggestions")  # Only a call lets Playwright see it.
+    held[0].continue_()
     tab.press("We keep bees. Where?")
     expect(tab.page.get_by_label("What shall we decide?")).to_have_value("We keep bees. Where?")
     tab.check_layout("suggestions")
