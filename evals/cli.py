@@ -315,6 +315,21 @@ def stances(
 
 
 @register
+def company(
+    data: Annotated[Path | None, Option(help="A person and their turns, as JSON. Default: the bundled ones.")] = None,
+    records: Annotated[Path, Option(help="Keeps each turn with its grades.")] = Path("out/company"),
+    role: Roles = None,
+) -> Benchmark:
+    """Judge a twin's chat blind, beside a plain chat with all the person's text in its prompt. It needs an LLM.
+
+    The configured LLM plays the twin. The other roles are baselines and judge.
+    """
+    from evals.company import DEV, runner
+
+    return Benchmark(runner.run, data or DEV, options={"records": records, "roles": role or []})
+
+
+@register
 def corrections(
     data: Annotated[Path | None, Option(help="The cases, as YAML. Default: the bundled ones.")] = None,
     records: Annotated[Path, Option(help="Keeps the twins' words and LLM responses.")] = Path("out/corrections"),
