@@ -1,7 +1,7 @@
 // The part of the twin's page on what it could say, how it speaks in each project, and what it has said.
 
 import { get } from "../lib/api.js";
-import { h, navigate } from "../lib/dom.js";
+import { h, navigate, redraw } from "../lib/dom.js";
 import { fold, quietButton } from "../lib/widgets.js";
 import { listGuestRooms } from "../projects/guest-rooms.js";
 import { createWordings } from "./audiences.js";
@@ -22,6 +22,8 @@ export async function createSharing(me, reload) {
     title: `“${title}”`,
     room: room_id,
   }));
+  const places = [...memberships, ...seats];
+  const modes = h("div");
   const nothing = h("small", "Nothing yet. What your twin knows still counts in its secret vote.");
   const review = quietButton("Review your imports", () => navigate("#/profile/sources"));
   const keptBack = h("small", "A secret in a chat also keeps back the messages around it. ", review);
@@ -35,16 +37,17 @@ export async function createSharing(me, reload) {
     group.show(profile);
     mediator.show(profile);
     kept.show(profile);
+    // Allowing a new file in a project also lets the twin speak there.
+    redraw(modes, profile.group, () =>
+      fold(renderModes(me, places, reload), VISIBLE_PROJECTS, "more-modes", "ul.lines"),
+    );
   };
-  const modes = renderModes(me, [...memberships, ...seats], reload);
   const element = h(
     ".card.stack",
     h("h2", "What your twin could say"),
     h(".stack.spoken", nothing, keptBack, group.element, mediator.element, kept.element),
     h("h3", "How your twin speaks for you"),
-    modes.length
-      ? fold(modes, VISIBLE_PROJECTS, "more-modes", "ul.lines")
-      : h("small", "You choose that when you join a project."),
+    places.length ? modes : h("small", "You choose that when you join a project."),
   );
   return { element, show, log: renderLog(me, memberships) };
 }

@@ -70,5 +70,5 @@ function renderState({ files, running, estimate }, change) {
 export function renderUsage(cost) {
   if (!cost?.calls) return null;
   const tokens = `${cost.is_rounded ? "at most " : ""}${formatNumber(cost.tokens_read + cost.tokens_written)} tokens`;
-  return h("small", `LLM usage: ${tokens}`, cost.dollars !== null && `, ${describeCost(cost.dollars)}`);
+  return h("small", `AI usage: ${tokens}`, cost.dollars !== null && `, ${describeCost(cost.dollars)}`);
 }

@@ -108,6 +108,8 @@ def test_without_a_key_the_page_shows_what_is_missing(keyless_server: RunningSer
     tab.check_layout("welcome-keyless")
 
     tab.type("What is your name?", "Kit")
+    tab.press("Get started")
+    tab.follow("Our projects")  # The first screen offers the sample only while the server has no project.
     tab.press("Try a sample project")
     tab.expect_text("Then let them vote")
     tab.press("Ask this question")

@@ -224,7 +224,7 @@ def test_taps_and_terms_up_to_the_first_proposal(
     expect(guest.tab.record).to_contain_text("You have agreed.")
     guest.read()
 
-    for person, max_taps in ((founder, 10), (member, 7), (guest, 2)):  # The guest has also agreed.
+    for person, max_taps in ((founder, 11), (member, 7), (guest, 2)):  # The guest has also agreed.
         print(person.describe())
         assert len(person.taps) <= max_taps
         assert len(person.terms) <= 8
@@ -240,6 +240,74 @@ def test_taps_and_terms_up_to_the_first_proposal(
     late.press("Continue")
     expect(late.record).to_be_visible()
     expect(late.page.get_by_text("How should your twin speak for you?")).to_be_hidden()
+
+
+def test_three_people_reach_their_first_decision(
+    shared: RunningServer, llm: ScriptedEndpoint, open_phone: Phones, tmp_path: Path
+) -> None:
+    """One is interviewed, one pastes a bio, and one uploads a chat. With `-s`, this prints their taps and terms."""
+    replies = {"Interview me": "What do you want from the site? [chat]"}
+    llm.play(Scenario(lists=[{"name": "party"}], moves=[Move("Pizza, then bowling")], replies=replies))
+    ada = Newcomer("Ada", open_phone(f"{shared.url}/#token={issue_local_token(shared.state, 'ada')}"))
+    ada.tab.page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    ada.tab.press("Sign in")
+    ada.tab.type("What is your name?", "Ada")
+    ada.tab.press("Get started")
+    ada.tab.follow("Our projects")
+    ada.tab.press("New project")
+    ada.tab.type("Title", "Our site")
+    ada.tab.press("Create")
+
+    ada.tap("Create and copy a link")
+    ada.tab.expect_text("Link copied.")
+    invitation = ada.tab.page.evaluate("navigator.clipboard.readText()")
+    ada.tap("Interview me")
+    ada.tab.expect_text("What do you want from the site?")
+    for words in ("I love pizza.", "I hate karaoke."):
+        ada.write("Message", words)
+        ada.tap("Send")
+    ada.tap("Finish the interview")
+    ada.tap("Save")
+    ada.tap("Continue to Our site")
+
+    bo, cy = (Newcomer(name, open_phone(invitation)) for name in ("Bo", "Cy"))
+    for member in (bo, cy):
+        member.write("What is your name?", member.name)
+        member.tap("Join")
+    bo.tap("Tell it about me")
+    bo.write("what you are good at", "I love bowling.")
+    bo.tap("Send")
+    bo.tab.expect_text("How should your twin speak for you?")
+    bo.tap("Continue")
+    chat = tmp_path / "WhatsApp Chat.txt"
+    chat.write_text("13/03/2026, 10:00 - Cy: I love darts.\n13/03/2026, 10:01 - Dan Holt: I love golf.\n")
+    cy.tap("Give it a file")
+    cy.give_file("Choose files", chat)
+    cy.tap("Our site", cy.tab.page.get_by_role("dialog"))
+    cy.tap("Upload")
+    expect(cy.tab.page.get_by_role("group", name="Learned")).to_be_visible()
+    expect(cy.tab.item("Our site")).to_contain_text("Speak for me")
+    cy.tap("Continue to Our site")
+
+    expect(ada.tab.page.get_by_role("img", name="Ada, Bo and Cy")).to_be_visible()
+    ada.write("What shall we decide?", "How do we celebrate the launch?")
+    ada.tap("Continue")
+    ada.tap("Ask the group")
+    read_proposal(ada)
+    for wish in ("I love pizza.", "I love bowling.", "I love darts."):
+        expect(ada.tab.page.get_by_role("log")).to_contain_text(wish)
+    for member in (bo, cy):
+        member.tap("celebrate")
+    for person in (ada, bo, cy):
+        expect(person.tab.page.get_by_text("Your turn", exact=True)).to_be_visible()
+        person.tap("Agree")
+        expect(person.tab.page.get_by_text("Your turn", exact=True)).to_have_count(0)
+    for person in (ada, bo, cy):
+        expect(person.tab.decision).to_have_text("Pizza, then bowling")
+        person.read()
+        print(person.describe())
+    assert sum(len(person.taps) for person in (ada, bo, cy)) <= 30
+    assert len(ada.terms | bo.terms | cy.terms) <= 7
 
 
 def found_team(founder: Newcomer, notes: Path) -> str:

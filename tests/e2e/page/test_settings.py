@@ -38,7 +38,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
             tab.follow("See what your twin learned")
             tab.expect_text("AI model: tiny")
             tab.unfold("Files and accounts")
-            tab.expect_text("LLM usage: ")
+            tab.expect_text("AI usage: ")
             tab.check_layout("import-cost")
             tab.follow("Settings")
             tab.press("Disconnect")
