@@ -5,8 +5,9 @@ Several mails become one mailbox, and every other member becomes a separate file
 """
 
 import mimetypes
+import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from functools import partial
 from io import BytesIO
 from pathlib import PurePosixPath
@@ -50,6 +51,27 @@ _UNKNOWN = "unsupported file type"
 _ASSISTANT_PARSERS = (AssistantJsonParser, ClaudeMemoryParser, GeminiPageParser)
 _ACCOUNT_FILES = ("chat.html", "user.json", "users.json")  # ChatGPT and Claude put these beside the conversations.
 _EXPORT_FOLDERS = frozenset({"Takeout", "export_data"})  # Google's and Grok's.
+_ASSISTANTS_PART = "part of an assistant's export, author unknown"
+_NEVER_OWN = re.compile(
+    r"""(?:^|/)(?:
+        (?:frames|artifact_data)-\d{3}[^/]*\.zip$ | artifacts/[0-9a-f-]{36}/  # what Claude wrote
+      | file[-_](?:[\w-]+\.dat$ | (?=[a-zA-Z]*\d)[a-zA-Z0-9]{22}) | [^/]*-files-\d{4}\.zip$  # ChatGPT's attachments
+      | chat-[0-9a-f-]+-files/ | prod-mc-asset-server/  # Le Chat's and Grok's
+      | Takeout/NotebookLM/
+    )""",
+    re.VERBOSE,
+)
+"""Paths of what an assistant wrote or was shown. A part of an export may hold nothing else that gives it away."""
+
+_EXPORT_FOLDER = re.compile(
+    r"""(?:.*/)?(?:
+        (?=conversations-\d{3}\.json$ | conversation_asset_file_names\.json$ | User\ Online\ Activity/)  # OpenAI's
+      | artifacts/(?=[^/]+/artifact\.json$)  # Claude's
+      | Takeout/(?:(?!Drive/)[^/]+/)?[^/]*Gemini[^/]*/  # Google translates all but these names.
+    )""",
+    re.VERBOSE,
+)
+"""Matches the start of a path that shows it to be the folder of an assistant's export."""
 
 _SINGLE_FILE_PARSERS = (WhatsAppParser, PdfParser, IcsParser)
 """Parsers that would claim a whole zip because of one member."""
@@ -84,11 +106,22 @@ def merge_mail_folders(files: Sequence[tuple[str, BinaryIO]]) -> list[tuple[str,
     return [*others, (_MAILBOX_NAME, BytesIO(b"".join(pieces)))]
 
 
+def find_assistant_folders(names: Iterable[str]) -> set[PurePosixPath]:
+    """Return the folders that hold an AI assistant's export, going by the paths of the files."""
+    return {PurePosixPath(match[0]) for match in map(_EXPORT_FOLDER.match, names) if match}
+
+
 class Unpacker:
     """Streams the files contained in one upload."""
 
-    def __init__(self, name: str, file: BinaryIO, limit: int, depth: int = 0) -> None:
-        """Wrap a seekable file. `limit` is the maximum size in bytes of each contained file."""
+    def __init__(
+        self, name: str, file: BinaryIO, limit: int, depth: int = 0, exports: Set[PurePosixPath] = frozenset()
+    ) -> None:
+        """Wrap a seekable file. `limit` is the maximum size in bytes of each contained file.
+
+        If it is in one of the folders of assistants' `exports`, only conversations and memories are read from it.
+        """
+        self._is_in_export = not exports.isdisjoint(PurePosixPath(name).parents)
         self.name = name
         self._file = file
         self._limit = limit
@@ -110,17 +143,22 @@ class Unpacker:
         """Yield the upload itself, the supported members of a zip, or the pieces of a large export.
 
         Raises:
-            RejectedInputError: If a zip cannot be opened, or has no supported files or too many.
+            RejectedInputError: If a zip cannot be opened, or has no supported files or too many. Also if the file
+                is what an assistant wrote or was shown.
         """
-        self._file.seek(0)
-        if not is_zip(self._file.read(4)) or self.name.lower().endswith(OFFICE_SUFFIXES):
-            yield from self._unpack_plain_file(self._read_up_to_limit())
+        data = self._read_up_to_limit()
+        is_plain = not is_zip(data) or self.name.lower().endswith(OFFICE_SUFFIXES)
+        is_beside = is_plain and self._is_in_export and not isinstance(find_parser(self.name, data), _ASSISTANT_PARSERS)
+        if is_beside or _NEVER_OWN.search(self.name):
+            problem = f"{self.name!r} is left out: it is what an assistant wrote, or was shown."
+            raise RejectedInputError("unsupported_type", problem, "Upload a file of your own alone, under a new name.")
+        if is_plain:
+            yield from self._unpack_plain_file(data)
             return
 
-        size = self._file.seek(0, 2)
         archive = Archive(self.name, self._file, MAX_UNPACKED_BYTES)
         names = [name for name in archive.names() if not self._skip_by_name(name)]
-        zip_data = self._read_up_to_limit() if size <= self._limit else None
+        zip_data = data if len(data) <= self._limit else None
 
         count = 0
         for part in self._unpack_archive(archive, names, zip_data):
@@ -164,7 +202,7 @@ class Unpacker:
         return UnpackedFile(name, data)
 
     def _skip_by_name(self, name: str) -> bool:
-        """Return whether a member is media or a system file, and note media as left out."""
+        """Return whether a member is media, a system file or an assistant's. Note all but the second as left out."""
         path = PurePosixPath(name)
         is_hidden = any(part.startswith(".") for part in path.parts) and not _is_in_maildir(path)
         if is_hidden or any(part.lower() in _JUNK for part in path.parts):
@@ -172,6 +210,9 @@ class Unpacker:
         media_type = (mimetypes.guess_type(name)[0] or "").partition("/")[0]
         if media_type in _MEDIA_TYPES or name.lower().endswith(PICTURE_SUFFIXES + AUDIO_SUFFIXES):
             self._skipped["media files"].append(name)
+            return True
+        if _NEVER_OWN.search(name):
+            self._skipped[_ASSISTANTS_PART].append(name)
             return True
         return False
 
@@ -195,10 +236,8 @@ class Unpacker:
     def _unpack_members(self, archive: Archive, names: Sequence[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
         """Yield a zip's members as separate files, except for attachments, duplicates and generated pages."""
         members: list[_Member] = []
-        for name in names:
-            if name.lower().endswith(".zip"):
-                yield from self._unpack_nested(archive, name)
-                continue
+        zips = [name for name in names if name.lower().endswith(".zip")]
+        for name in (name for name in names if not name.lower().endswith(".zip")):
             try:
                 parser = self._find_parser(archive, name)
             except RejectedInputError as error:  # Encrypted, damaged or a zip bomb.
@@ -207,7 +246,12 @@ class Unpacker:
             if parser is not None:
                 members.append(_Member(name, parser))
 
-        members = list(self._skip_assistant_files(members, names))
+        exports = {PurePosixPath()} if self._is_in_export else find_assistant_folders(archive.names())
+        exports |= {PurePosixPath(member.name).parent for member in members if _is_assistant_export(member, names)}
+        for name in zips:
+            yield from self._unpack_nested(archive, name, exports)
+
+        members = list(self._skip_assistant_files(members, exports))
         chats = [member for member in members if _is_chat(member.parser)]
         chats = [chat for chat in chats if not self._skip_duplicate_chat(chat, members)]
         others = [member for member in members if not _is_chat(member.parser)]
@@ -250,17 +294,22 @@ class Unpacker:
         self._skipped[_UNKNOWN] = [name for name in self._skipped[_UNKNOWN] if name != users]
         return read_team(archive.read(users, self._limit))
 
-    def _skip_assistant_files(self, members: Sequence[_Member], names: Sequence[str]) -> Iterator[_Member]:
-        """Yield the members, but note the other files of an AI assistant's export as left out instead.
+    def _skip_assistant_files(self, members: Sequence[_Member], folders: Set[PurePosixPath]) -> Iterator[_Member]:
+        """Yield the members, but note the other files in the `folders` of assistants' exports as left out instead.
 
         They are its viewer, what it wrote and what it was shown. A conversation that is saved among notes is no export.
+        Memories of several accounts are a team's, and describe colleagues too.
         """
-        folders = {PurePosixPath(member.name).parent for member in members if _is_assistant_export(member, names)}
+        memories = [member for member in members if isinstance(member.parser, ClaudeMemoryParser)]
         for member in members:
-            if isinstance(member.parser, _ASSISTANT_PARSERS) or folders.isdisjoint(PurePosixPath(member.name).parents):
+            if len(memories) > 1 and member in memories:
+                self._skipped["an assistant's memories of several people"].append(member.name)
+            elif isinstance(member.parser, _ASSISTANT_PARSERS) or folders.isdisjoint(
+                PurePosixPath(member.name).parents
+            ):
                 yield member
             else:
-                self._skipped["part of an assistant's export, author unknown"].append(member.name)
+                self._skipped[_ASSISTANTS_PART].append(member.name)
 
     def _skip_duplicate_chat(self, page: _Member, members: Sequence[_Member]) -> bool:
         """Return whether a Telegram HTML page has a fuller JSON counterpart. If so, note it as left out."""
@@ -317,7 +366,7 @@ class Unpacker:
             return self._validate(self.name, data)
         return self._read_member(archive, chat.name)
 
-    def _unpack_nested(self, archive: Archive, name: str) -> Iterator[UnpackedFile]:
+    def _unpack_nested(self, archive: Archive, name: str, exports: Set[PurePosixPath]) -> Iterator[UnpackedFile]:
         """Yield the files of a zip within the zip, or one with an error if it is too large, too deep or rejected."""
         if self._depth >= _MAX_DEPTH or archive.size(name) > self._limit:
             message = f"{name!r} in {self.name!r} is a zip too large, or too deep inside, to be opened."
@@ -325,7 +374,7 @@ class Unpacker:
             return
 
         try:
-            inner = Unpacker(name, BytesIO(archive.read(name, self._limit)), self._limit, self._depth + 1)
+            inner = Unpacker(name, BytesIO(archive.read(name, self._limit)), self._limit, self._depth + 1, exports)
             yield from inner.iter_files()
             self._nested_warnings += inner.left_out
         except RejectedInputError as error:

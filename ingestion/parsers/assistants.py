@@ -7,13 +7,11 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime
 from typing import BinaryIO
 from zoneinfo import ZoneInfo
 
 import ijson
-from dateutil import parser as date_parser
 from lxml import html
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
@@ -27,6 +25,7 @@ from ingestion.parsers.chats.messages import (
     parse_iso_time,
     split_author,
 )
+from ingestion.parsers.chats.timestamps import parse_timestamps
 from ingestion.parsers.documents.csv_tables import find_header_row, iter_csv_rows
 from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TEXT_SUFFIXES, decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import Record, as_list, as_records, get_first, get_record, get_str, try_parse_json
@@ -35,10 +34,16 @@ _USER_ROLES = ("user", "human")
 _ASSISTANT_ROLES = ("assistant", "ai", "model", "gpt", "bot")
 _MIN_MILLISECONDS = 1e11  # The year 1973, or 5138 in seconds.
 
-_GEMINI_PRODUCT = r"[\w ]{0,20}\b(?:Gemini|Bard)\b"
-_GEMINI_PAGE = re.compile(rf'class="mdl-typography--title">\s*{_GEMINI_PRODUCT}')
-_GEMINI_PROMPT = re.compile(r"(?:Prompted|Asked|Said|[^:\n]{0,20}[Pp]rompt\s?:)\s")
-_GEMINI_TIME = re.compile(r"^(.{0,20}\d{4}.{1,12}\d:\d\d:\d\d(?:\s[AP]M)?) \S+$", re.MULTILINE)
+_GEMINI_PRODUCT = r'[^"<]{0,120}(?<![a-z])(?:Gemini|Bard)(?![a-z])'
+_GEMINI_PAGE = re.compile(rf'class="mdl-typography--title">{_GEMINI_PRODUCT}')
+_GEMINI_OPENING = re.compile(
+    r"(?P<english>Prompted|Asked|Said)\s|(?P<label>(?:[^\s:]+\s){0,2}?[^\s:]*?[:\uff1a]|.{1,30}?\xa0)\s*|\S*"
+)
+"""How an activity begins: with a label that ends in a colon or a fixed space, or else with its first word."""
+
+_GEMINI_TIME = re.compile(r"\n(?=.*\d{4})(.{0,35}\d[:.]\d\d[:.]\d\d(?!\d).{0,30})$", re.MULTILINE)
+_GEMINI_FILES = re.compile(r'<br>[^<]{1,60}(?:<br>\s*-\s*<a href="(?!https?:)[^>]*>[^<]*</a>)+')
+_ZONE = re.compile(r"\s(?:(?:GMT|UTC)[-+\u2212][\d:]+|[A-Z]{3,5}$)")
 _LINE_END = re.compile(r"<br\s?/?>|</(?:p|li|h\d|tr)>")
 _COPILOT_COLUMNS = ("Conversation", "Time", "Author", "Message")
 _PAGE_SNIFF_BYTES = 1 << 19  # Google's page starts with 140 kB of styles.
@@ -54,12 +59,21 @@ _PERPLEXITY_QUESTION = re.compile(r"(?:\A|^---)\s*^# (.*)", re.MULTILINE)
 
 _SNIFF_BYTES = 1 << 20
 _SIGNATURE = re.compile(
-    r'"(?:role|sender|from)"\s*:\s*"(?:user|human|assistant)"|"(?:chat_messages|isCreatedByUser|inserted_at)"\s*:'
+    r'"(?:role|sender|from)"\s*:\s*"(?:user|human|assistant)"|"(?:chat_messages|isCreatedByUser|inserted_at|user_turn)"\s*:'
     rf'|"header"\s*:\s*"{_GEMINI_PRODUCT}',
     re.IGNORECASE,
 )
-_CONTENT_KEY = re.compile(r'"(?:content|text|message|value|header)"\s*:')
-_MESSAGE_LISTS = ("chat_messages", "messages", "chat.messages", "responses", "chunkedPrompt.chunks", "conversations")
+_CONTENT_KEY = re.compile(r'"(?:content|text|message|value|header|prompt)"\s*:')
+_MEMORY_KEY = re.compile(r'"(?:conversations_memory|project_memories|memory_files)"\s*:')
+_MESSAGE_LISTS = (
+    "conversation_turns",
+    "chat_messages",
+    "messages",
+    "chat.messages",
+    "responses",
+    "chunkedPrompt.chunks",
+    "conversations",
+)
 _PARENTS = ("parent", "parentId", "parent_message_uuid", "parentMessageId", "parent_response_id")
 _CURRENT_NODES = ("current_node", "current_leaf_message_uuid", "chat.history.currentId")
 _ROLES = ("author.role", "role", "sender", "from")
@@ -75,7 +89,15 @@ _USER_FIELDS = (
     "user.id",
     "user_id",
 )
-_TIMES = ("create_time.$date.$numberLong", "create_time", "created_at", "createdAt", "inserted_at", "timestamp")
+_TIMES = (
+    "create_time.$date.$numberLong",
+    "create_time",
+    "created_at",
+    "createdAt",
+    "inserted_at",
+    "timestamp",
+    "creation_time",
+)
 _TEXT_TYPES = (
     None,
     "text",
@@ -213,34 +235,41 @@ class GeminiPageParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse each entry: a prompt, a line with its time, and the answer."""
         turns = AssistantTurns(options)
-        page = html.fromstring(_mark_line_ends(decode_text(name, data)[0]))
-        for cell in page.xpath("//div[contains(@class, 'content-cell')][1]"):
-            parts = _GEMINI_TIME.split(cell.text_content().strip(), maxsplit=1)
-            if len(parts) == 1:
-                turns.skipped["Entries with no boundary between prompt and answer"] += 1
-                continue
+        page = html.fromstring(_mark_line_ends(_GEMINI_FILES.sub("", decode_text(name, data)[0])))
+        cells = page.xpath("//div[contains(@class, 'content-cell')][1]")
+        entries = [_GEMINI_TIME.split(cell.text_content().strip(), maxsplit=1) for cell in cells]
+        turns.skipped["Entries with no boundary between prompt and answer"] += sum(len(e) == 1 for e in entries)
 
-            prompt, time, answer = parts
-            with suppress(ValueError, OverflowError):
-                time = date_parser.parse(time, dayfirst="." in time or "/" in time[:3]).isoformat()
-            _add_gemini_activity(turns, prompt, answer, time)
+        whole = [entry for entry in entries if len(entry) > 1]
+        times = parse_timestamps([_ZONE.sub("", line) for _, line, _ in whole], options)
+        dated = zip(whole, times, strict=True)
+        _add_gemini_activities(turns, [(title, answer, time or line) for (title, line, answer), time in dated])
         return turns.build_document(name, "text/html")
 
 
-def _add_gemini_activity(turns: AssistantTurns, title: str, answer: str, time: object) -> None:
-    """Add an entry of Google's activity log if its `title` is a prompt, and not feedback or a generated document.
+def _add_gemini_activities(turns: AssistantTurns, activities: Sequence[tuple[str, str, object]]) -> None:
+    """Add the prompts in Google's activity log, and neither feedback nor generated documents.
+
+    Google translates the label before a prompt. So an entry is one if it has an answer, or begins as most of those do.
 
     Args:
-        turns: The conversation to add the prompt and the answer to.
-        answer: Gemini's response, as plain text.
-        time: ISO 8601, or Unix time in seconds or milliseconds.
+        turns: The conversation to add the prompts and the answers to.
+        activities: The title of each entry, Gemini's answer as plain text, and its time.
     """
-    if prefix := _GEMINI_PROMPT.match(title):
-        turns.title = f"Gemini, {time}"  # The log does not say which prompts belong together.
-        turns.add("user", title[prefix.end() :], time)
-        turns.add("assistant", answer, time)
-    else:
-        turns.skipped["Activities that are not marked as prompts"] += 1
+    answered = {title for title, answer, _ in activities if answer.strip() and "Gemini Canvas" not in title}
+    openings = {title: opening for title, _, _ in activities if (opening := _GEMINI_OPENING.match(title))}
+    counts = Counter(opening[0] for title, opening in openings.items() if title in answered)
+    usual = max(counts, key=counts.__getitem__, default=None)
+
+    for title, answer, time in activities:
+        opening = openings[title]
+        is_labelled = opening["english"] or (opening["label"] and opening[0] == usual)
+        if is_labelled or title in answered or opening[0] == usual:
+            turns.title = f"Gemini, {time}"  # The log does not say which prompts belong together.
+            turns.add("user", title[opening.end() :] if is_labelled else title, time)
+            turns.add("assistant", answer, time)
+        else:
+            turns.skipped["Activities that are no prompts"] += 1
 
 
 def html_to_text(markup: str) -> str:
@@ -254,19 +283,20 @@ def _mark_line_ends(markup: str) -> str:
 
 
 class ClaudeMemoryParser:
-    """Parser for `memories.json` in Claude's export, which is the assistant's account of its user."""
+    """Parser for the memories in Claude's export, which are the assistant's account of its user."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file holds the memories of one account. A team's would describe colleagues too."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) == ".json" else ""
-        has_memories = '"conversations_memory"' in head or '"project_memories"' in head
-        return has_memories and len(as_records(try_parse_json(data))) == 1
+        return bool(_MEMORY_KEY.search(head)) and len(_list_records(try_parse_json(data))) == 1
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the general memory and that of each project as one text, whose heading says what it is."""
-        [account] = as_records(try_parse_json(data))
+        """Parse the general memory, that of each project and each file as one text, whose heading says what it is."""
+        [account] = _list_records(try_parse_json(data))
         projects = get_record(account, "project_memories")
         memories = [get_str(account, "conversations_memory"), *(get_str(projects, id) for id in projects)]
+        for file in as_records(account.get("memory_files")):  # Its path says whether it is about somebody else.
+            memories += [f"## {get_str(file, 'path')} {get_str(file, 'updated_at')[:10]}", get_str(file, "content")]
 
         builder = TextBuilder(name, options)
         builder.add_line("# What my AI assistant remembers about me, its user")
@@ -282,23 +312,21 @@ class AssistantJsonParser:
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file's first MiB has JSON keys for a message's role and its content."""
-        head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", "") else ""
-        return bool(_SIGNATURE.search(head) and _CONTENT_KEY.search(head))
+        head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", ".txt", "") else ""
+        is_text = get_suffix(name) == ".txt" and not head.startswith(
+            "{"
+        )  # Google Workspace saves JSON under that name.
+        return bool(not is_text and _SIGNATURE.search(head) and _CONTENT_KEY.search(head))
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse each conversation as the user last saw it, without attachments, reasoning or tool calls."""
         turns = AssistantTurns(options)
         loaded = _load_conversations(name, data)
-        conversations = [(conversation, _list_messages(conversation, turns)) for conversation in loaded]
+        _add_gemini_activities(turns, [_read_activity(record) for record in loaded if "header" in record])
+        conversations = [(record, _list_messages(record, turns)) for record in loaded if "header" not in record]
         is_team = any(_TEAM_MEMBER in conversation for conversation in loaded) or len(_list_users(conversations)) > 1
 
         for conversation, messages in conversations:
-            if "header" in conversation:
-                title = get_str(conversation, "title")
-                answer = "".join(get_str(part, "html") for part in as_list(conversation.get("safeHtmlItem")))
-                _add_gemini_activity(turns, title, html_to_text(answer), conversation.get("time"))
-                continue
-
             turns.title = str(get_first(conversation, "title", "name", "conversation.title") or "")
             turns.skipped["Conversations without readable messages"] += not messages
             for message in messages:
@@ -308,6 +336,17 @@ class AssistantJsonParser:
 
         document = turns.build_document(name, "application/json")
         return document.replace(saved_by=split_author(get_str(loaded[0], _OWNER))[0])
+
+
+def _read_activity(record: Record) -> tuple[str, str, object]:
+    """Return the title, the answer as plain text, and the time of an entry in Google's activity log."""
+    answer = "".join(get_str(part, "html") for part in as_list(record.get("safeHtmlItem")))
+    return get_str(record, "title"), html_to_text(answer), record.get("time")
+
+
+def _list_records(value: object) -> list[Record]:
+    """Return the objects in a JSON list, or a single object as a list."""
+    return as_records(value) or as_records([value])
 
 
 def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | None = None) -> Iterator[bytes]:
@@ -389,7 +428,7 @@ def _load_conversations(name: str, data: bytes) -> list[Record]:
         root = [try_parse_json(line) or {} for line in data.splitlines() if line.strip()]
     if root is None:
         raise RejectedInputError("malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Export it again.")
-    records = as_records(get_first(root, "conversations") or root) or as_records([root])
+    records = as_records(get_first(root, "conversations")) or _list_records(root)
     return [{"messages": records}] if any(map(_get_role, records)) else records
 
 
@@ -427,6 +466,8 @@ def _get_role(message: Record) -> str:
     """Return a message's role, such as "user", or "" if it has none. Hidden messages and tool calls get "tool"."""
     if "isCreatedByUser" in message:
         return "user" if message["isCreatedByUser"] else "assistant"
+    if "user_turn" in message or "system_turn" in message:
+        return "user" if "user_turn" in message else "assistant"
     if fragments := as_records(message.get("fragments")):
         return "user" if any(fragment.get("type") == "REQUEST" for fragment in fragments) else "assistant"
 
@@ -444,7 +485,9 @@ def _get_self_description(message: Record) -> str:
 def _read_message(message: Record, turns: AssistantTurns) -> str:
     """Return a message's text, and count its attachments and other content in `turns.skipped`."""
     turns.skipped["Attachments"] += len(as_list(get_first(message, "attachments", "files", "metadata.attachments")))
-    content = get_first(message, "content", "fragments", "parts", "text", "message", "value")
+    content = get_first(
+        message, "content", "fragments", "parts", "text", "message", "value", "user_turn", "system_turn"
+    )
     return _get_self_description(message) or "\n\n".join(_iter_texts(content, turns))
 
 
@@ -455,5 +498,5 @@ def _iter_texts(content: object, turns: AssistantTurns) -> Iterator[str]:
             yield part
         elif get_first(part, "content_type", "type") not in _TEXT_TYPES:
             turns.skipped["Pictures, reasoning and tool calls"] += 1
-        elif inner := get_first(part, "parts", "text", "content"):
+        elif inner := get_first(part, "parts", "text", "content", "prompt", "data"):
             yield from _iter_texts(inner, turns)

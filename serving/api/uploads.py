@@ -180,12 +180,13 @@ class _ReceivedFiles:
 
     async def parts(self) -> AsyncGenerator[UnpackedFile]:
         """Yield each file or zip member, even if it is rejected. If all are, raise the first error at the end."""
-        from ingestion.unpacking import Unpacker, merge_mail_folders  # A replica starts without the parsers.
+        from ingestion.unpacking import Unpacker, find_assistant_folders, merge_mail_folders  # slow to import
 
         errors: list[RejectedInputError] = []
         any_accepted = False
+        exports = find_assistant_folders(name for name, _ in self._files if "/" in name)
         for name, file in await asyncio.to_thread(merge_mail_folders, self._files):
-            unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
+            unpacked = Unpacker(name.replace("\x00", ""), file, self._limit, exports=exports)
             async for part in read_parts(unpacked):
                 if part.error is None:
                     any_accepted = True
