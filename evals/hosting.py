@@ -70,9 +70,9 @@ class _RandomVectors(VolatileMemoryStore):
         self._ids = ids
 
     @override
-    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]]:
         vectors = np.random.default_rng(0).random((len(self._ids), _Models.dimension), np.float32)
-        return {id: vector.tobytes() for id, vector in zip(self._ids, vectors, strict=True)}
+        return {id: [vector.tobytes()] for id, vector in zip(self._ids, vectors, strict=True)}
 
 
 class _Guest:

@@ -210,10 +210,10 @@ class MemoryStore(Protocol):
             entries: Search the entries, choices and values, whose source is "preference", or else all other memories.
         """
 
-    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes] | None:
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]] | None:
         """Return the unit vectors of these entries, or of all, as native float32 by journal ID.
 
-        Those of an entry's parts follow each other. A store that does not hand out its vectors returns None.
+        An entry has one for each of its parts. A store that does not hand out its vectors returns None.
         """
 
     async def list_memories(self, person: str) -> list[Memory]:

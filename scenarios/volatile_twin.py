@@ -66,13 +66,13 @@ class VolatileMemoryStore:
         nearest = await self._rank(rows, query, limit)
         return [MemoryHit(row.journal_id, cosine, int(row.extra.get("part") or 0)) for row, cosine in nearest]
 
-    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID."""
         rows = [row for row in self._memories[person].values() if row.source == "preference"]
         rows = [row for row in rows if journal_ids is None or row.journal_id in journal_ids]
-        vectors = defaultdict[str, bytes](bytes)
+        vectors = defaultdict[str, list[bytes]](list)
         for row, vector in zip(rows, await self._embed([row.embedded_text or row.text for row in rows]), strict=True):
-            vectors[row.journal_id] += vector.tobytes()
+            vectors[row.journal_id].append(vector.tobytes())
         return vectors
 
     async def _rank(self, rows: Sequence[NewMemory], query: str, limit: int) -> list[tuple[NewMemory, float]]:

@@ -172,7 +172,7 @@ class Mem0Store:
         [vector] = await self._embedder.embed([query])
         return await self._run_in_thread(lambda: self._collection.find_nearest(person, vector, limit, entries=entries))
 
-    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID."""
         return await self._run_in_thread(partial(self._collection.load_entry_vectors, person, journal_ids))
 

@@ -65,15 +65,15 @@ class EntryVectors:
                     self._replace_rows(set(changed), loaded)
                 del self._changed[: len(changed)]
 
-    def _replace_rows(self, outdated: set[str], loaded: dict[str, bytes]) -> None:
+    def _replace_rows(self, outdated: set[str], loaded: dict[str, list[bytes]]) -> None:
         """Drop the rows of the `outdated` journal IDs, and append the `loaded` ones."""
         kept = [row for row, id in enumerate(self._ids) if id not in outdated]
         ids = [self._ids[row] for row in kept]
         rows = [] if self._matrix is None else list(self._matrix[kept])
         for id in sorted(loaded):  # Ties are then the same in every store.
-            vectors = np.frombuffer(loaded[id], np.float32).reshape(-1, self._embedder.dimension)
-            ids += [id] * len(vectors)
-            rows.extend(vectors)
+            for vector in loaded[id]:
+                ids.append(id)
+                rows.append(np.frombuffer(vector, np.float32))
         self._ids = ids
         self._matrix = np.array(rows, np.float32)
 

@@ -129,12 +129,12 @@ class VectorCollection:
         statement = _FIND_NEAREST.format(sql.SQL("=" if entries else "<>"))
         return [MemoryHit(*row) for row in self._fetch(statement, person=person, vector=PgVector(vector), limit=limit)]
 
-    def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+    def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID. Raises like `run`."""
         rows = self._fetch(_LOAD_ENTRY_VECTORS, person=person, ids=None if journal_ids is None else list(journal_ids))
-        vectors = defaultdict[str, bytes](bytes)
+        vectors = defaultdict[str, list[bytes]](list)
         for id, sent in rows:
-            vectors[id] += _read_vector(sent)
+            vectors[id].append(_read_vector(sent))
         return vectors
 
     def _fetch(self, statement: sql.SQL | sql.Composed, **parameters: object) -> list[TupleRow]:

@@ -183,9 +183,7 @@ async def answer_release(services: Services, person: str, source: str, answer: s
 
 def _word_question(release: SourceRelease) -> str:
     """Ask where a twin may speak from a source, with its examples."""
-    lines = [
-        "Where may your twin repeat your views from this? It counts in secret either way. It could say:"
-    ]
+    lines = ["Where may your twin repeat your views from this? It counts in secret either way. It could say:"]
     lines += [f"“{example}”" for example in release.examples]
     if further := release.entries - len(release.examples):
         lines.append(f"and {further:,} more.")
