@@ -30,7 +30,7 @@ _WELCOME = (
     "Then ask here, like this: /decide What do we do first, and who does it?"
 )
 _WELCOME_OFFLINE = (
-    "No AI model is connected, so every question is a poll. Tap Join to get a twin, which helps to mark your ballots. "
+    "No AI model is connected, so every question is a poll. Tap Join to get a twin, which helps you to vote. "
     "Then ask here, with the options: /decide Pizza or sushi?"
 )
 _NOT_LEARNING = (

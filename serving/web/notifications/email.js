@@ -70,17 +70,23 @@ const renderSubscription = (me, settings) => [
     ),
   ),
   settings.last_error && h("p.error", `The last message was not delivered. ${settings.last_error}`),
-  form(
-    (data) =>
-      patch("/people/{uid}/email", { uid: me.uid, body: { kinds: data.getAll("kinds") } }).then(() => toast("Saved.")),
-    h(
-      "fieldset",
-      h("legend", "E-mail me when"),
-      KINDS.map(([value, label]) =>
-        h("div", checkbox(label, { name: "kinds", value, checked: settings.kinds.includes(value) })),
+  h(
+    "details",
+    h("summary", "Choose what is sent"),
+    form(
+      (data) =>
+        patch("/people/{uid}/email", { uid: me.uid, body: { kinds: data.getAll("kinds") } }).then(() =>
+          toast("Saved."),
+        ),
+      h(
+        "fieldset",
+        h("legend", "E-mail me when"),
+        KINDS.map(([value, label]) =>
+          h("div", checkbox(label, { name: "kinds", value, checked: settings.kinds.includes(value) })),
+        ),
       ),
+      submitButton("Save"),
     ),
-    submitButton("Save"),
   ),
   h(
     "details",

@@ -51,6 +51,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
     tab.follow("Inbox")
     expect(page.locator(".unread")).to_have_text("1 unread")
+    page.get_by_text("Choose what is sent").click()
     page.get_by_label("I am invited").uncheck()
     tab.press("Save")
     tab.expect_text("Saved.")
