@@ -14,7 +14,6 @@ from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams
-from offline.text.detect import detect_language
 from parley.errors import LlmError, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
@@ -164,9 +163,13 @@ async def _check_search_model(settings: Settings, postgres: Postgres) -> DoctorF
 
     Texts whose language is unclear, such as "ok", do not count. Raises SyncError.
     """
+    # A server's API imports this module, and needs neither.
+    from memory.retrieval.postgres_index import PostgresIndex
+    from offline.text.detect import detect_language
+
     model = settings.embedding.model
-    texts = await postgres.fetch_all("sample_texts", limit=_SAMPLED_TEXTS)
-    languages = [language for (text,) in texts if (language := detect_language(split_words(text)))]
+    texts = await PostgresIndex(postgres).sample_texts(_SAMPLED_TEXTS)
+    languages = [language for text in texts if (language := detect_language(split_words(text)))]
     if model != ENGLISH_ENCODER.name or 2 * languages.count("en") >= len(languages):
         return DoctorFinding("ok", "search model", model)
 

@@ -60,6 +60,7 @@ _TARGET_SHARE = 0.15
 _VALUE_SHARE = 0.15
 _CALENDAR_SHARE = 0.2
 _PASSAGE_SHARE = 0.69
+_FIRST_PASSAGE_SHARE = 0.27
 _RANKED_ENTRY_SHARE = 0.34  # apart from hard limits and quotes
 
 _MAX_QUOTED_ENTRIES = 20
@@ -101,10 +102,11 @@ class EvidenceItem:
 def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceItem]:
     """Choose tool results, decisions, entries, values, coming appointments and passages, within about `max_tokens`.
 
-    Each token delays the first word. So until the model uses its tools, passages get half of their share.
+    Each token delays the first word. So until the model uses its tools, passages get less of the budget.
     Entries get all of theirs: a model cannot tell that one is missing, and so does not search for it.
     """
-    searched_tokens = max_tokens / 2 if request.tools and not request.results else max_tokens
+    is_first = request.tools and not request.results
+    passage_tokens = max_tokens * (_FIRST_PASSAGE_SHARE if is_first else _PASSAGE_SHARE)
     results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
     if len(results) < len(request.results):
         results.append(_present_result(ToolResult("More results did not fit here.")))
@@ -120,7 +122,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     items += _take_within(_present_deadlines(request), max_tokens * _CALENDAR_SHARE / 2)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
 
-    space = min(searched_tokens * _PASSAGE_SHARE, max_tokens - sum(item.tokens for item in items))
+    space = min(passage_tokens, max_tokens - sum(item.tokens for item in items))
     return items + _select_passages(request, space) + results
 
 

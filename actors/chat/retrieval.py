@@ -40,7 +40,7 @@ MAX_CHARS = 9_000
 """The length of the best memories together."""
 
 _PASSAGE_CHARS = 19_500
-"""About what a chat's first prompt takes of passages. After a tool, it takes twice as much."""
+"""A little more than a chat's first prompt takes of passages. After a tool, twice as much is retrieved."""
 
 _LINE_CHARS = 20  # that a prompt adds to each
 _MAX_NEAR_DOCUMENTS = 30

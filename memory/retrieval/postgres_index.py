@@ -63,6 +63,10 @@ class PostgresIndex(PostgresStore, SearchIndex):
         for stream, journal_ids in await self._postgres.fetch_all("expired_texts", today=at.astimezone(UTC).date()):
             await self.write(parse_owner(stream), [], journal_ids)
 
+    async def sample_texts(self, limit: int) -> list[str]:
+        """Return up to `limit` random texts of all people, except calendars. Raises SyncError."""
+        return [text for (text,) in await self._postgres.fetch_all("sample_texts", limit=limit)]
+
     @override
     async def list_unembedded(self, person: str, version: int, limit: int) -> list[Window]:
         return [Window(*row) for row in await self._read("unembedded_windows", person, version=version, limit=limit)]
