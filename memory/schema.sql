@@ -848,6 +848,9 @@ CREATE TABLE notification (
     topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
     -- The week in which a decision can be challenged begins when its notice is read, by Parley's clock.
     read_at          timestamptz,
+    -- The channels that need no further attempt, so that a retry of one repeats no other.
+    -- `notifications_of` returns whole rows, so it is replaced below.
+    finished_channels text[] NOT NULL DEFAULT '{}',
     PRIMARY KEY (id),
     UNIQUE NULLS NOT DISTINCT (person, project, stream, topic),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
@@ -1181,6 +1184,29 @@ CREATE TABLE agent (
 );
 CREATE INDEX agent_person ON agent (person);
 CREATE INDEX agent_planner ON agent (planner, project);
+
+-- The private key with which every replica signs its pushes (VAPID). A subscription works only with this key.
+CREATE TABLE push_key (
+    is_only_row      boolean NOT NULL DEFAULT true,
+    secret           bytea NOT NULL DEFAULT sha256(uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())),
+    transaction_id   text NOT NULL DEFAULT '',
+    PRIMARY KEY (is_only_row),
+    CHECK (is_only_row)
+);
+
+-- The browsers that get a person's notifications. One that has a `session` ends with it.
+CREATE TABLE push_subscription (
+    endpoint         text NOT NULL,
+    person           text NOT NULL,
+    session          text NOT NULL,
+    p256dh           text NOT NULL,
+    auth             text NOT NULL,
+    renewed_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (endpoint),
+    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
+);
+CREATE INDEX push_subscription_person ON push_subscription (person);
 
 CREATE TABLE queue_migration (
     name             text NOT NULL,
@@ -1587,8 +1613,7 @@ END $$;
 CREATE FUNCTION notify_invited_person() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO notification (person, project, kind, next_at, transaction_id)
-    SELECT uid, NEW.project, 'invited', (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL),
-           NEW.transaction_id
+    SELECT uid, NEW.project, 'invited', sending_time(uid), NEW.transaction_id
     FROM person WHERE uid = NEW.person FOR KEY SHARE
     ON CONFLICT DO NOTHING;
     RETURN NULL;
@@ -1711,9 +1736,7 @@ BEGIN
     END IF;
 
     INSERT INTO notification AS n (person, project, stream, kind, version, next_at, transaction_id)
-    SELECT uid, in_project, in_room, 'message', NEW.version,
-           (SELECT now() + interval '10 minutes' FROM email_settings WHERE person = uid AND address IS NOT NULL),
-           NEW.transaction_id
+    SELECT uid, in_project, in_room, 'message', NEW.version, sending_time(uid, 600), NEW.transaction_id
     FROM person WHERE uid = ANY(readers) AND uid IS DISTINCT FROM author ORDER BY uid FOR KEY SHARE
     ON CONFLICT (person, project, stream, topic) DO UPDATE
     SET id = excluded.id, created_at = excluded.created_at, read = false, attempts = 0,
@@ -1843,3 +1866,11 @@ BEGIN
     END IF;
     RETURN NULL;
 END $$;
+
+-- When a new notification is due to be sent. NULL if its person has neither an address nor a subscription.
+CREATE FUNCTION sending_time(recipient text, delay_s float DEFAULT 0) RETURNS timestamptz LANGUAGE sql STABLE
+RETURN (
+    SELECT now() + make_interval(secs => delay_s)
+    WHERE EXISTS (SELECT FROM email_settings WHERE person = recipient AND address IS NOT NULL)
+       OR EXISTS (SELECT FROM push_subscription WHERE person = recipient)
+);

@@ -10,7 +10,7 @@ export MACOSX_DEPLOYMENT_TARGET=14.0
 for platform in aarch64-apple-darwin aarch64-manylinux_2_36; do
   for lock in requirements/base.lock requirements/extras.lock requirements.lock; do
     .venv/bin/uv pip install --quiet --dry-run --python .venv --target "$empty" --python-platform "$platform" \
-      --only-binary :all: --no-binary pyaes --no-binary atomicwrites --require-hashes -r "$lock"  # pure Python without a wheel
+      --only-binary :all: --no-binary pyaes,atomicwrites,http-ece --require-hashes -r "$lock"  # pure Python without a wheel
     echo "$lock resolves for $platform"
   done
 done

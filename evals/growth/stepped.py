@@ -82,9 +82,10 @@ class SteppedHost(ProjectorHost):
             case "erasures":
                 await eraser.catch_up()
             case "notifications":
-                await NotificationWorker(
-                    adapters.settings, adapters.postgres, adapters.journal, adapters.plans
-                ).notify_due()
+                notifier = NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans)
+                await notifier.notify_due()
+                if notifier.sending:
+                    await notifier.sending
 
     async def run_job(self, task: str, args: dict[str, Any]) -> None:
         """Run a job. Raises ValueError if it asks for a retry."""

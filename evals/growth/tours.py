@@ -8,6 +8,11 @@ from parley.clock import SystemClock
 from parley.settings import Settings
 from serving.auth.sessions import issue_sign_in_link, sign
 
+_SUBSCRIPTION = {  # the keys of RFC 8291's example
+    "endpoint": "https://push.invalid/push",
+    "p256dh": "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
+    "auth": "BTBZMqHH6r4Tts7J_aSIgg",
+}
 _NEEDS_DEBATE = "It needs a debate, and so an LLM. Like a vote, it reads and extends one room's stream."
 EXEMPT = {
     **dict.fromkeys(
@@ -125,6 +130,7 @@ def poll(team: Team) -> None:
     room = _open_poll(team)
     team.visit("get_room: open", id=room)
     team.visit("get_ballot", id=room)
+    team.visit("get_reminder", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
 
@@ -241,6 +247,9 @@ def membership(team: Team) -> None:
     team.visit("put_person", by=BEN, name="Ben")
     team.visit("put_project", title="Team", members=PEOPLE)
     team.visit("change_email_settings", kinds=["decided"])
+    team.visit("get_push_key")
+    team.visit("subscribe_to_push", **_SUBSCRIPTION)
+    team.visit("unsubscribe_from_push", **_SUBSCRIPTION)
 
     guest = team.add_person()
     room = _open_poll(team)

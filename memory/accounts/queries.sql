@@ -43,7 +43,8 @@ SELECT CASE WHEN %(session)s = ''
        EXISTS (SELECT FROM server_operator WHERE person = %(person)s);
 
 -- name: end_browser_session
-UPDATE browser_session SET ended = true WHERE id = %(session)s;
+WITH ended AS (UPDATE browser_session SET ended = true WHERE id = %(session)s RETURNING person, id)
+DELETE FROM push_subscription WHERE (person, session) IN (TABLE ended);
 
 -- name: lock_account
 SELECT FROM person WHERE uid = %(person)s FOR NO KEY UPDATE;
@@ -51,6 +52,7 @@ SELECT FROM person WHERE uid = %(person)s FOR NO KEY UPDATE;
 -- name: revoke_credentials
 WITH sessions AS (UPDATE browser_session SET ended = true WHERE person = %(person)s AND id <> %(session)s),
      agents AS (DELETE FROM agent WHERE person = %(person)s),
+     pushes AS (DELETE FROM push_subscription WHERE person = %(person)s AND (session = '' OR session <> %(session)s)),
      code AS (DELETE FROM bot_code WHERE person = %(person)s),
      feed AS (DELETE FROM calendar_feed WHERE person = %(person)s),
      webhooks AS (DELETE FROM webhook WHERE person = %(person)s OR planner = 'person:' || %(person)s),

@@ -96,7 +96,7 @@ class SessionStore(PostgresStore):
         return parse_row(CredentialStatus, row)
 
     async def end(self, session: str) -> None:
-        """End one session, and the sign-in links that it has issued."""
+        """End one session, with its pushes and the sign-in links that it has issued."""
         await self._postgres.execute("end_browser_session", session=session)
 
     async def end_others(self, person: str, session: str) -> None:

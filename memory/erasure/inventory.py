@@ -68,6 +68,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "notification": PersonalRows(secrets=("read_by",)),
     "mailed_event": PersonalRows(),
     "email_settings": PersonalRows(secrets=("pending_sha256", "unsubscribe_token")),
+    "push_subscription": PersonalRows(secrets=("endpoint", "session", "p256dh", "auth")),
     "former_address": PersonalRows(),
     "evaluation": PersonalRows(),
     "faithfulness": PersonalRows(exported=False),
@@ -94,5 +95,5 @@ IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
     | {"llm_connection", "used_session_id", "revocation", "account_policy", "bot_cursor", "bot_update"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
-    | {"destinations", "uptime"}
+    | {"destinations", "uptime", "push_key"}
 )

@@ -1,1 +1,1 @@
-"""Storage for notifications and for people's e-mail settings."""
+"""Storage for notifications and for where people get them."""

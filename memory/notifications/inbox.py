@@ -41,11 +41,12 @@ class Notification(Value):
         id: Higher for newer notifications.
         project: None if it is about the account, or is the digest of what their twin has "settled" in any project.
         stream: The room's address, or None if it is not about a room.
-        attempts: How often its e-mail has been tried.
+        attempts: How often sending it has been tried.
         detail: For "destinations", where people's text has been sent since. For "noticed", the recommendation's ID.
             For a notice of the plan, the ID of its line and then its occasion, or the ID of a deleted room.
             For a digest, its day.
         read_at: When it was read, by Parley's clock.
+        finished_channels: The channels on which it needs no further attempt.
     """
 
     id: int
@@ -58,6 +59,7 @@ class Notification(Value):
     attempts: int
     detail: str = ""
     read_at: datetime | None = None
+    finished_channels: tuple[str, ...] = ()
 
     @property
     def is_about_account(self) -> bool:

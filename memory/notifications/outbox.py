@@ -1,4 +1,4 @@
-"""The transactional outbox of notifications: rooms with new events, and reminders and e-mail that are due.
+"""The transactional outbox of notifications: rooms with new events, and reminders, e-mail and pushes that are due.
 
 Triggers fill it. It is separate from the projections' outbox, which a rebuild refills and a graph outage holds up.
 """
@@ -110,7 +110,7 @@ class FormerAddress(Value):
 
 
 class NotificationOutbox:
-    """Hands out the rooms and e-mails that are due, and records what became of them.
+    """Hands out the rooms and notifications that are due, and records what became of them.
 
     Claimed work is due again after `lease_s` seconds. All methods raise `SyncError` if Postgres fails.
     """
@@ -124,7 +124,7 @@ class NotificationOutbox:
         return await self._postgres.fetch_record(QueuedRoom, "claim_notifying_room", lease_s=self._lease_s)
 
     async def settle_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
-        """Store a room's notifications, hide its other ones, and queue the new ones for e-mail in `delay_s`."""
+        """Store a room's notifications, hide its other ones, and queue the new ones to be sent in `delay_s`."""
         values = room.model_dump() | {
             "project": current.project,
             "people": [notification.person for notification in current.notifications],
@@ -170,13 +170,17 @@ class NotificationOutbox:
 
         await self._postgres.run(work)
 
-    async def claim_email(self) -> Notification | None:
-        """Claim the notification whose e-mail has been due longest, if any, and count the attempt."""
-        return await self._postgres.fetch_record(Notification, "claim_email", lease_s=self._lease_s)
+    async def claim_notification(self) -> Notification | None:
+        """Claim the notification that has been due longest to be mailed or pushed, if any, and count the attempt."""
+        return await self._postgres.fetch_record(Notification, "claim_notification", lease_s=self._lease_s)
 
-    async def settle_email(self, notification: Notification, retry_in_s: float | None = None) -> None:
-        """Take a notification off the e-mail queue or, with `retry_in_s`, schedule its next attempt."""
-        await self._postgres.execute("settle_email", id=notification.id, again_s=retry_in_s)
+    async def settle_notification(
+        self, notification: Notification, finished: Sequence[str], retry_in_s: float | None
+    ) -> None:
+        """Take a notification off the queue or, with `retry_in_s`, try it again on all but the `finished` channels."""
+        await self._postgres.execute(
+            "settle_notification", id=notification.id, finished=[*finished], again_s=retry_in_s
+        )
 
     async def list_mailed_events(self, notification: Notification) -> list[MailedEvent]:
         """List the calendar events that were mailed to this person, of this room's decision."""

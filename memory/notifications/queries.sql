@@ -53,11 +53,48 @@ UPDATE email_settings SET muted = %(muted)s WHERE unsubscribe_token = %(token)s;
 -- name: set_email_error
 UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 
+-- ─────────────────────────────────────────────────────────────────── Web Push ──
+
+-- name: push_key
+SELECT secret FROM push_key;
+
+-- name: push_subscriptions
+SELECT endpoint, p256dh, auth FROM push_subscription WHERE person = %(person)s ORDER BY renewed_at DESC;
+
+-- A browser notifies whoever used it last.
+-- name: put_push_subscription
+WITH oldest AS (
+    DELETE FROM push_subscription WHERE endpoint IN (
+        SELECT endpoint FROM push_subscription WHERE person = %(person)s AND endpoint <> %(endpoint)s
+        ORDER BY renewed_at DESC OFFSET %(most)s - 1)
+)
+INSERT INTO push_subscription (endpoint, person, session, p256dh, auth, transaction_id)
+SELECT %(endpoint)s, %(person)s, %(session)s, %(p256dh)s, %(auth)s, %(transaction_id)s
+WHERE %(session)s = '' OR EXISTS (SELECT FROM browser_session WHERE id = %(session)s AND NOT ended)
+ON CONFLICT (endpoint) DO UPDATE
+SET person = excluded.person, session = excluded.session, p256dh = excluded.p256dh, auth = excluded.auth,
+    renewed_at = excluded.renewed_at;
+
+-- name: drop_push_subscription
+DELETE FROM push_subscription WHERE person = %(person)s AND endpoint = %(endpoint)s;
+
+-- It reads no room and no notification, so it cannot tell who has answered.
+-- name: unreachable_people
+SELECT uid, name FROM person
+WHERE uid = ANY(%(people)s)
+  AND NOT EXISTS (SELECT FROM push_subscription WHERE person = uid)
+  AND NOT (%(has_mail)s AND EXISTS (
+      SELECT FROM email_settings WHERE person = uid AND address IS NOT NULL AND NOT muted @> '{invited,proposed}'))
+  AND NOT (%(has_bot)s AND (
+      EXISTS (SELECT FROM bot_account WHERE person = uid AND chat <> '')
+      OR EXISTS (SELECT FROM bot_member WHERE person = uid AND project = %(project)s)))
+ORDER BY name, uid;
+
 -- ────────────────────────────────────────────────────────────────── the inbox ──
 
 -- name: notifications
 SELECT id, person, project, stream, kind, created_at, read OR mark_of(%(credential)s) = ANY(read_by) AS read, attempts, detail,
-       read_at
+       read_at, finished_channels
 FROM notifications_of(%(person)s) WHERE kind <> 'changed' OR stream IS NOT NULL
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
@@ -158,8 +195,7 @@ WHERE person = ANY(ARRAY(
 -- A digest belongs to no project, so that a person gets one a day for all of them.
 -- name: put_plan_notices
 INSERT INTO notification (person, project, stream, kind, occasion, detail, read, next_at, transaction_id)
-SELECT due.person, CASE WHEN kind <> 'settled' THEN %(project)s END, due.stream, kind, detail, detail, kind = 'changed',
-       (SELECT now() FROM email_settings WHERE person = due.person AND address IS NOT NULL), %(transaction_id)s
+SELECT due.person, CASE WHEN kind <> 'settled' THEN %(project)s END, due.stream, kind, detail, detail, kind = 'changed', sending_time(due.person), %(transaction_id)s
 FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(details)s::text[], %(may_send)s::boolean[])
      AS due (person, stream, kind, detail, may_send)
 WHERE may_send ON CONFLICT DO NOTHING;
@@ -169,13 +205,11 @@ WITH done AS (DELETE FROM reminder_check WHERE id = ANY(%(ids)s))
 INSERT INTO reminder_check (project, due_at, transaction_id)
 SELECT %(project)s, %(again_at)s, %(transaction_id)s WHERE %(again_at)s::timestamptz IS NOT NULL;
 
--- A new result is a change, unless the e-mail about the first one has yet to be tried.
+-- A new result is a change, unless the first one has yet to be sent.
 -- name: put_notifications
 INSERT INTO notification AS n (person, project, stream, kind, version, next_at, transaction_id)
-SELECT due.person, %(project)s, %(stream)s, due.kind, due.version,
-       CASE WHEN s.address IS NOT NULL THEN now() + make_interval(secs => %(delay_s)s) END, %(transaction_id)s
+SELECT due.person, %(project)s, %(stream)s, due.kind, due.version, sending_time(due.person, %(delay_s)s), %(transaction_id)s
 FROM unnest(%(people)s::text[], %(kinds)s::text[], %(versions)s::bigint[]) AS due (person, kind, version)
-LEFT JOIN email_settings s ON s.person = due.person
 WHERE may_read_room(due.person, %(project)s, %(stream)s)
    OR due.kind = 'removed' AND due.person IN (SELECT uid FROM person)
 ORDER BY due.version
@@ -188,8 +222,7 @@ WHERE excluded.version > n.version;
 -- For what a room's events do not show. While one is unread, it is not repeated.
 -- name: notify_person
 INSERT INTO notification AS n (person, project, stream, kind, next_at, transaction_id)
-VALUES (%(recipient)s, %(project)s, %(stream)s, %(kind)s,
-        (SELECT now() FROM email_settings WHERE person = %(recipient)s AND address IS NOT NULL), %(transaction_id)s)
+VALUES (%(recipient)s, %(project)s, %(stream)s, %(kind)s, sending_time(%(recipient)s), %(transaction_id)s)
 ON CONFLICT (person, project, stream, topic) DO UPDATE
 SET id = excluded.id, created_at = excluded.created_at, read = false, attempts = 0, next_at = excluded.next_at
 WHERE n.read;
@@ -198,8 +231,7 @@ WHERE n.read;
 -- name: notify_account
 WITH told AS (
     INSERT INTO notification (person, kind, occasion, detail, next_at, transaction_id)
-    SELECT uid, %(kind)s, %(occasion)s, %(detail)s,
-           (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL), %(transaction_id)s
+    SELECT uid, %(kind)s, %(occasion)s, %(detail)s, sending_time(uid), %(transaction_id)s
     FROM person
     WHERE uid = %(person)s AND NOT EXISTS (
         SELECT FROM notification
@@ -220,8 +252,7 @@ WITH earlier AS (SELECT digest FROM destinations FOR UPDATE), recorded AS (
     FROM earlier RETURNING earlier.digest <> %(digest)s AS has_changed
 ), told AS (
     INSERT INTO notification (person, kind, occasion, detail, next_at, transaction_id)
-    SELECT uid, 'destinations', %(transaction_id)s, %(detail)s,
-           (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL), %(transaction_id)s
+    SELECT uid, 'destinations', %(transaction_id)s, %(detail)s, sending_time(uid), %(transaction_id)s
     FROM person WHERE (SELECT has_changed FROM recorded) FOR KEY SHARE
 )
 SELECT has_changed IS true FROM recorded;
@@ -229,8 +260,7 @@ SELECT has_changed IS true FROM recorded;
 -- name: put_conflict
 INSERT INTO notification AS n (person, project, stream, kind, causes, read, next_at, transaction_id)
 VALUES (%(person)s, %(project)s, %(stream)s, 'conflict', %(causes)s, %(read)s,
-        (SELECT now() + make_interval(secs => %(delay_s)s) FROM email_settings
-         WHERE person = %(person)s AND address IS NOT NULL), %(transaction_id)s)
+        sending_time(%(person)s, %(delay_s)s), %(transaction_id)s)
 ON CONFLICT (person, project, stream, topic) DO UPDATE
 SET id = excluded.id, causes = excluded.causes, created_at = excluded.created_at, read = excluded.read, attempts = 0,
     next_at = excluded.next_at
@@ -249,18 +279,21 @@ SELECT digest FROM conflict_check WHERE person = %(person)s;
 INSERT INTO conflict_check SELECT uid, %(digest)s, %(transaction_id)s FROM person WHERE uid = %(person)s FOR KEY SHARE
 ON CONFLICT (person) DO UPDATE SET digest = excluded.digest, transaction_id = excluded.transaction_id;
 
--- name: claim_email
-UPDATE notification SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
+-- Whatever renews a notification resets its attempts, and so its channels.
+-- name: claim_notification
+UPDATE notification SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s),
+    finished_channels = CASE WHEN attempts > 0 THEN finished_channels ELSE '{}' END
 WHERE next_at <= now()
   AND id = (SELECT id FROM notification due
             WHERE next_at <= now() AND NOT obsolete
               AND (project IS NULL OR NOT (SELECT suspended FROM person WHERE uid = due.person))
               AND (SELECT true FROM notifications_of(due.person) WHERE id = due.id)
             ORDER BY next_at, id LIMIT 1)
-RETURNING id, person, project, stream, kind, created_at, read, attempts, detail, read_at;
+RETURNING id, person, project, stream, kind, created_at, read, attempts, detail, read_at, finished_channels;
 
--- name: settle_email
-UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float) WHERE id = %(id)s;
+-- name: settle_notification
+UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float), finished_channels = %(finished)s
+WHERE id = %(id)s;
 
 -- name: mailed_events
 SELECT uid, sequence, cancellation FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
@@ -384,8 +417,7 @@ WITH finished AS (
     RETURNING person, project
 )
 INSERT INTO notification (person, project, kind, occasion, detail, next_at, transaction_id)
-SELECT person, project, 'noticed', %(notice)s, %(notice)s,
-       (SELECT now() FROM email_settings WHERE person = finished.person AND address IS NOT NULL), %(transaction_id)s
+SELECT person, project, 'noticed', %(notice)s, %(notice)s, sending_time(finished.person), %(transaction_id)s
 FROM finished WHERE %(notice)s::text IS NOT NULL
 ON CONFLICT DO NOTHING;
 

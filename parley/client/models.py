@@ -1732,6 +1732,8 @@ class PreviewOut(Model):
     """It can be a debate, which needs an LLM and public votes."""
     participants: list[str]
     """Who would be asked."""
+    unreachable: dict[str, str]
+    """The names of the others whom no notice would reach."""
     ends: list[EndedLine]
     """The lines of the plan that it would be opened to change."""
     keeps_link: bool
@@ -2194,6 +2196,13 @@ class PublicResult(Model):
     best_attended: list[PublicAttendance]
 
 
+class PushKey(Model):
+    """What a browser needs to subscribe."""
+
+    key: str
+    """The server's public key in base64url: the `applicationServerKey`."""
+
+
 class RatingOut(Model):
     """A recorded rating."""
 
@@ -2291,6 +2300,15 @@ class Relationship(Model):
     type: Literal["relationship"] = "relationship"
     relation: str
     name: str | None = None
+
+
+class Reminder(Model):
+    """Who has to be told of a room by hand. Nothing in it depends on anybody's answer."""
+
+    unreachable: dict[str, str]
+    """The names of the others whom no push, e-mail or bot reaches."""
+    text: str
+    """A message for the whole group, with the room's link. It names nobody."""
 
 
 class ReportItem(Model):

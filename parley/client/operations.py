@@ -70,8 +70,9 @@ class Operations:
     def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
         """End this browser's session or, with `others`, every other way into your account.
 
-        That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, webhooks and
-        admitted planners, and an e-mail address that this browser has neither entered nor signed in with.
+        That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, pushes,
+        webhooks and admitted planners, and an e-mail address that this browser has neither entered nor signed
+        in with.
         """
 
     @operation("POST", "/auth/session")
@@ -350,6 +351,14 @@ class Operations:
     @operation("PUT", "/people/{uid}/projects/{id}/watch")
     def change_watch(self, uid: str, id: str, *, is_on: bool) -> models.WatchOut:
         """Switch watching on or off. It costs at most one LLM call a day from your budget, and only after news."""
+
+    @operation("PUT", "/people/{uid}/push")
+    def subscribe_to_push(self, uid: str, *, endpoint: str, p256dh: str, auth: str) -> None:
+        """Push your notifications to a browser, until it signs out or ends its subscription. Safe to repeat."""
+
+    @operation("POST", "/people/{uid}/push/end")
+    def unsubscribe_from_push(self, uid: str, *, endpoint: str, p256dh: str, auth: str) -> None:
+        """Stop pushing your notifications to a browser. Safe to repeat."""
 
     @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
     def list_questions(
@@ -714,6 +723,10 @@ class Operations:
     ) -> models.ProposalStatus:
         """Get a question's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
 
+    @operation("GET", "/push-key")
+    def get_push_key(self) -> models.PushKey:
+        """Get the key with which a browser subscribes to Web Push."""
+
     @operation("POST", "/recommendations/generate")
     def recommend(
         self,
@@ -1047,6 +1060,10 @@ class Operations:
 
         Your twin then speaks again, if the room is open and takes that. The release holds either way.
         """
+
+    @operation("GET", "/rooms/{id}/reminder")
+    def get_reminder(self, id: str) -> models.Reminder:
+        """See whom no notice of a room reaches, and get a reminder to paste into the group's chat."""
 
     @operation("POST", "/rooms/{id}/reopen")
     def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:

@@ -289,7 +289,7 @@ class CalendarSettings(SettingsGroup):
 
 
 class WebhookSettings(SettingsGroup):
-    """Webhooks that deliver results. Private networks are blocked by default."""
+    """Webhooks that deliver results, and push services. Private networks are blocked by default."""
 
     networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
 

@@ -42,6 +42,7 @@ from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
 from serving.api.planner_checks import has_spent_checks
+from serving.api.reach import name_unreachable
 from serving.api.room_setup import configure_room, find_zone, list_challengeable, name_zone, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.api.submissions.seats import seat_latecomers
@@ -192,6 +193,7 @@ class PreviewOut(Schema):
     mode: Mode = Field(description="What kind of room it would be.")
     may_debate: bool = Field(description="It can be a debate, which needs an LLM and public votes.")
     participants: list[PersonId] = Field(description="Who would be asked.")
+    unreachable: dict[PersonId, str] = Field(description="The names of the others whom no notice would reach.")
     ends: list[EndedLine] = Field(description="The lines of the plan that it would be opened to change.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
     reading: str | None = Field(description="Pass it to POST /rooms, which then opens what the LLM has read here.")
@@ -275,6 +277,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         may_debate=config.may_debate,
         understanding=describe_understanding(config),
         participants=list(config.question.participants),
+        unreachable=await name_unreachable(config.question, services, access),
         ends=await name_lines(body.project, body.ends, config.question.room, services) if body.project else [],
         reading=parser.reading,
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),

@@ -217,8 +217,8 @@ async def _register(body: SignInIn, services: Services) -> StartedSession:
 async def sign_out(services: Services, access: Access, others: bool = False) -> None:
     """End this browser's session or, with `others`, every other way into your account.
 
-    That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
-    planners, and an e-mail address that this browser has neither entered nor signed in with.
+    That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, pushes, webhooks and
+    admitted planners, and an e-mail address that this browser has neither entered nor signed in with.
     """
     services.require_built_in_sign_in()
     if others:

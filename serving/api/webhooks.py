@@ -43,7 +43,7 @@ async def add_webhook(services: Services, access: Access, id: Uid, body: Webhook
     Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
     """
     await services.adapters.registry.get_project(id)
-    url = await _validate_url(body.url, services.settings.webhooks.networks)
+    url = await validate_url(body.url, services.settings.webhooks.networks)
     webhooks = WebhookStore(services.adapters.postgres)
     if sum(existing.url != url for existing in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
         raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
@@ -57,13 +57,13 @@ async def add_webhook(services: Services, access: Access, id: Uid, body: Webhook
     return WebhookOut(id=webhook, url=url, secret=secret)
 
 
-async def _validate_url(url: str, allowed: str) -> str:
+async def validate_url(url: str, allowed: str, max_length: int = MAX_URL_LENGTH) -> str:
     """Return a normalised URL, or raise RequestError (422) if it is invalid, or private and not in `allowed`.
 
     `allowed` lists the private networks that the operator permits. A name that does not resolve passes, because each
     delivery checks again.
     """
-    if (address := WebAddress.parse(url)) is None:
+    if (address := WebAddress.parse(url, max_length=max_length)) is None:
         raise RequestError("The URL is invalid.", 422, "Give it as https://host/path, without user and password.")
 
     try:

@@ -30,6 +30,7 @@ _PUBLIC_ROUTES = (
     "GET /-/healthz",  # Ray Serve's own route, which Kubernetes probes.
     "GET /",
     "GET /page/{name:path}",
+    "GET /manifest.webmanifest",
     "GET /docs",
     "GET /docs/show.js",
     "GET /openapi.json",

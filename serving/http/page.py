@@ -1,10 +1,13 @@
-"""The web page, and Swagger UI at /docs."""
+"""The web page with its app manifest, and Swagger UI at /docs."""
 
 from fastapi import APIRouter, Request
-from fastapi.responses import HTMLResponse, RedirectResponse, Response
+from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse, Response
 from fastapi.staticfiles import StaticFiles
 
 from serving.api.notifications import UnsubscribeToken
+from serving.auth.sessions import issue_sign_in_link
+from serving.http.authentication import CALLER_KEY
+from serving.http.dependencies import ServicesDep
 
 router = APIRouter(include_in_schema=False)
 
@@ -33,10 +36,23 @@ _SWAGGER_SETUP = (
 )
 _CONTENT_POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
-    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+    "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 )
-_TRUSTED_TYPES_POLICY = "require-trusted-types-for 'script'; trusted-types 'none'"
+_TRUSTED_TYPES_POLICY = "require-trusted-types-for 'script'; trusted-types service-worker"
 _FILES = StaticFiles(packages=[("serving", "web")])
+_MANIFEST = {
+    "id": "./",
+    "name": "Parley",
+    "description": "Digital twins that negotiate for the people they represent",
+    "scope": "./",
+    "display": "standalone",
+    "background_color": "#fbf8f3",
+    "theme_color": "#fbf8f3",
+    "icons": [
+        {"src": f"page/icon-{size}.png", "sizes": f"{size}x{size}", "type": "image/png", "purpose": "any maskable"}
+        for size in (192, 512)
+    ],
+}
 
 
 @router.get("/")
@@ -51,7 +67,24 @@ async def get_static_file(name: str, request: Request) -> Response:
     response = await _FILES.get_response(name, request.scope)
     response.headers["Cache-Control"] = "no-cache"
     response.headers["Content-Security-Policy"] = f"{_CONTENT_POLICY}; {_TRUSTED_TYPES_POLICY}"
+    response.headers["Service-Worker-Allowed"] = "/"
     return response
+
+
+@router.get("/manifest.webmanifest")
+async def get_manifest(request: Request, services: ServicesDep) -> JSONResponse:
+    """Serve the app's manifest. In Apple's browsers, a signed-in person's app starts at a one-time sign-in link.
+
+    An app on an iPhone's Home Screen has cookies of its own. Elsewhere it shares the browser's, and Chrome on Android
+    sends the manifest to Google, so no other browser gets a link.
+    """
+    caller = request.scope[CALLER_KEY]
+    agent = request.headers.get("user-agent", "")
+    is_apple = "AppleWebKit/" in agent and "Chrome/" not in agent
+    start_url = "./"
+    if caller.session and is_apple:
+        start_url = f"{issue_sign_in_link(services.settings, '.', caller.person, caller.session)}/app"
+    return JSONResponse(_MANIFEST | {"start_url": start_url}, media_type="application/manifest+json")
 
 
 @router.get("/docs")

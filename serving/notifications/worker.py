@@ -1,8 +1,8 @@
-"""Drains the notification outbox: into inboxes exactly once, and by e-mail at least once."""
+"""Drains the notification outbox: into inboxes exactly once, and by e-mail and Web Push at least once."""
 
 import asyncio
 import logging
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Collection
 from datetime import UTC, date, datetime
 
 from memory.journal.events import PostgresJournal
@@ -10,6 +10,7 @@ from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
+from memory.notifications.push import PushStore
 from memory.postgres import Postgres
 from negotiation.shared.state import RoomHistory
 from parley.identity import parse_owner, room_address
@@ -25,6 +26,7 @@ from serving.notifications.emails import (
 )
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.plan_notices import derive_notices
+from serving.notifications.push import Pusher
 from serving.notifications.rules import derive_notifications
 from serving.notifications.settling import list_spared
 from serving.plan_store import PlanStore
@@ -35,10 +37,11 @@ log = logging.getLogger(__name__)
 
 MAX_ATTEMPTS = 30
 FIRST_RETRY_S = 30.0
-_MERGE_DELAY_S = 20.0  # E-mail about a room waits this long, so that quick changes become one message.
+_MERGE_DELAY_S = 20.0  # News of a room waits this long, so that quick changes become one message.
 _MAX_ROOMS_PER_STEP = 25
 _RECENT_NOTIFICATIONS = 50
 _MAX_BACKOFF_S = 7200.0
+_MAIL = "mail"
 _CALENDAR_KINDS = ("decided", "changed", "removed", "called_off")
 _ORPHANED = NotificationContent(
     heading="Cancelled",
@@ -49,9 +52,9 @@ _ORPHANED = NotificationContent(
 
 
 class NotificationWorker:
-    """Fills people's inboxes and mails them, as a step of the scheduler.
+    """Fills people's inboxes, and mails and pushes what is in them, as a step of the scheduler.
 
-    E-mail is sent by the task `sending`, so a slow mail server delays nothing else.
+    Both are sent by the task `sending`, so a slow receiver delays nothing else.
     """
 
     def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal, plans: PlanStore) -> None:
@@ -61,6 +64,8 @@ class NotificationWorker:
         self._mailer = Mailer(settings)
         self._outbox = NotificationOutbox(postgres)
         self._addresses = AddressStore(postgres)
+        self._subscriptions = PushStore(postgres)
+        self._pusher = Pusher(settings, self._subscriptions)
         self._registry = Registry(postgres)
         self._inbox = InboxStore(postgres)
         self.sending: asyncio.Task[None] | None = None
@@ -74,7 +79,7 @@ class NotificationWorker:
             await self._outbox.settle_check(check, notices, again_at)
 
     async def notify_due(self) -> None:
-        """Update the inboxes, and start sending e-mail. Work that raises is due again when its lease ends."""
+        """Update the inboxes, and start sending. Work that raises is due again when its lease ends."""
         for _ in range(_MAX_ROOMS_PER_STEP):
             if (room := await self._outbox.claim_room()) is None:
                 break
@@ -83,20 +88,20 @@ class NotificationWorker:
                 current = derive_notifications(events, self._settings.clock.now(), spared)
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
 
-        if self._mailer.is_configured and (self.sending is None or self.sending.done()):
+        if self.sending is None or self.sending.done():
             self.sending = asyncio.create_task(self._send_due())
 
     async def _send_due(self) -> None:
-        """Send all e-mail that is due: warnings to former addresses, notifications and cancellations. Log errors."""
+        """Send all that is due: warnings to former addresses, notifications and cancellations. Log errors."""
         try:
-            while former := await self._outbox.claim_former_address():
+            while self._mailer.is_configured and (former := await self._outbox.claim_former_address()):
                 await self._warn(former)
-            while notification := await self._outbox.claim_email():
-                await self._outbox.settle_email(notification, await self._attempt(notification))
-            while orphan := await self._outbox.claim_orphan():
+            while notification := await self._outbox.claim_notification():
+                await self._attempt(notification)
+            while self._mailer.is_configured and (orphan := await self._outbox.claim_orphan()):
                 await self._outbox.settle_orphan(orphan, await self._cancel(orphan))
         except Exception as error:
-            log.warning("sending e-mail failed; retrying", exc_info=error)
+            log.warning("sending notifications failed; retrying", exc_info=error)
 
     async def _warn(self, former: FormerAddress) -> None:
         """Tell an address that it no longer belongs to its account. This message cannot be muted."""
@@ -108,28 +113,61 @@ class NotificationWorker:
                 return
         await self._outbox.settle_former_address(former)
 
-    async def _attempt(self, notification: Notification) -> float | None:
+    async def _attempt(self, notification: Notification) -> None:
+        """Push and mail a notification, and schedule a retry on the channels that need one."""
+        waits = await self._push(notification)
+        if _MAIL not in notification.finished_channels:
+            waits[_MAIL] = await self._mail(notification)
+
+        finished = [channel for channel, wait_s in waits.items() if wait_s is None]
+        retry_in_s = max((wait_s for wait_s in waits.values() if wait_s is not None), default=None)
+        await self._outbox.settle_notification(notification, [*notification.finished_channels, *finished], retry_in_s)
+
+    async def _push(self, notification: Notification) -> dict[str, float | None]:
+        """Push a notification to its person's browsers. Return the seconds until a retry, or None, by channel.
+
+        It is skipped if it was read, is out of attempts, or is superseded.
+        """
+        subscriptions = await self._subscriptions.list_for_person(notification.person)
+        due = {each.channel: each for each in subscriptions if each.channel not in notification.finished_channels}
+        if not due or notification.read or notification.attempts > MAX_ATTEMPTS:
+            return {}
+        if await self._is_superseded(notification) or (content := await self._describe(notification)) is None:
+            return {}
+
+        backoff_s = _compute_backoff(notification.attempts)
+        pushes = [self._pusher.send(each, notification, content.link, backoff_s) for each in due.values()]
+        return dict(zip(due, await asyncio.gather(*pushes), strict=True))
+
+    async def _mail(self, notification: Notification) -> float | None:
         """Mail a notification. Return the seconds until a retry, or None if none is needed.
 
-        It is skipped without an address, if it is muted or out of attempts, or if it was read and cannot affect a
-        calendar. An invitation is also skipped if its room mails the person a question or a proposal.
+        It is skipped without a mail server or an address, if it is muted, superseded or out of attempts, or if it was
+        read and cannot affect a calendar.
         """
         recipient = await self._addresses.load(notification.person)
         if recipient.address is None or notification.kind in recipient.muted or notification.attempts > MAX_ATTEMPTS:
             return None
         if notification.read and notification.kind not in _CALENDAR_KINDS:
             return None
-
-        is_invitation = notification.kind in ("invited", "reopened")
-        if is_invitation and await self._is_asked(notification, recipient):
+        if not self._mailer.is_configured or await self._is_superseded(notification, recipient.muted):
             return None
         return await self._track(self._send(notification, recipient), notification)
 
-    async def _is_asked(self, invitation: Notification, recipient: EmailSettings) -> bool:
-        """Return whether the room mails the invited person a question or a proposal, which has the same link."""
-        mailed = {"question", "proposed"}.difference(recipient.muted)
-        latest = await self._inbox.list_latest(invitation.person, _RECENT_NOTIFICATIONS)
-        return any(other.stream == invitation.stream and other.kind in mailed for other in latest)
+    async def _is_superseded(self, notification: Notification, muted: Collection[str] = ()) -> bool:
+        """Return whether it invites to a room that also sends a question or a proposal, which has the same link."""
+        if notification.kind not in ("invited", "reopened"):
+            return False
+        sent = {"question", "proposed"}.difference(muted)
+        latest = await self._inbox.list_latest(notification.person, _RECENT_NOTIFICATIONS)
+        return any(other.stream == notification.stream and other.kind in sent for other in latest)
+
+    async def _describe(self, notification: Notification) -> NotificationContent | None:
+        """Return a notification's words and link, or None if it has just ceased to apply."""
+        person = await self._registry.get_person(notification.person)
+        rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
+        room = next(iter(rooms), None)
+        return await describe_notification(notification, room, self._registry, self._plans, person.timezone)
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Mail a CANCEL for a calendar event that is not over. Return the seconds until a retry, if one is needed."""
@@ -162,8 +200,7 @@ class NotificationWorker:
         except MailError as error:
             log.warning("an e-mail was not accepted", extra={"error": str(error), "attempts": notification.attempts})
             await self._addresses.record_result(notification.person, str(error))
-            backoff = Backoff(initial_s=FIRST_RETRY_S, max_s=_MAX_BACKOFF_S)
-            return None if error.permanent else backoff.compute_delay(notification.attempts - 1)
+            return None if error.permanent else _compute_backoff(notification.attempts)
 
         await self._addresses.record_result(notification.person, None)
         return None
@@ -173,11 +210,8 @@ class NotificationWorker:
 
         Each calendar event gets its own e-mail, because an iTIP message has a single UID.
         """
-        person = await self._registry.get_person(notification.person)
         base_url = find_base_url(self._settings)
-        rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
-        room = next(iter(rooms), None)
-        content = await describe_notification(notification, room, self._registry, self._plans, person.timezone)
+        content = await self._describe(notification)
         if content is None:
             return
         if notification.is_about_account and recipient.address:
@@ -218,6 +252,11 @@ class NotificationWorker:
                 updates = list_updates(decision, notification.person, mailed)
                 unsent += [(about, event) for event in updates if is_own or event.uid in known]
         return unsent
+
+
+def _compute_backoff(attempts: int) -> float:
+    """Return the seconds to wait after this many failed attempts."""
+    return Backoff(initial_s=FIRST_RETRY_S, max_s=_MAX_BACKOFF_S).compute_delay(attempts - 1)
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:

@@ -15,6 +15,8 @@ import { setViewerZone } from "./lib/format.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
 import { inboxView, renderBadge } from "./notifications/inbox.js";
+import { renewPush } from "./notifications/push.js";
+import { installView, withOffer } from "./notifications/reach.js";
 import { roomSharingView, sharingView } from "./privacy/choice.js";
 import { projectView } from "./projects/project.js";
 import { projectListView } from "./projects/projects.js";
@@ -44,6 +46,7 @@ const VIEWS = {
   connect: { draw: connectView, isPublic: true },
   rooms: { draw: roomView, under: "projects" },
   inbox: { draw: inboxView, under: "inbox" },
+  install: { draw: installView },
   "confirm-email": { draw: confirmEmailView, isPublic: true },
   unsubscribe: { draw: unsubscribeView, isPublic: true },
   settings: { draw: settingsView, isPublic: true },
@@ -100,12 +103,14 @@ async function renderView(signal) {
   const { draw, under = "", tab, isPublic } = VIEWS[name];
   watchMode(me, name, signal);
   wakeTwin(me);
+  if (me.uid) renewPush(me.uid).catch(() => {}); // The next visit tries again.
   /** @type {Record<string, Api.MarkReadIn>} */
   const seen = id ? { rooms: { room_id: id } } : {};
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, seen[name], signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
-  return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];
+  const view = [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];
+  return ["projects", "rooms"].includes(name) ? withOffer(me, view) : view;
 }
 
 /** @param {Problem} error */

@@ -1,4 +1,4 @@
-"""Notifications of real rooms with scripted twins, through Postgres and a real SMTP server."""
+"""Notifications of real rooms with scripted twins, through Postgres, a real SMTP server and a local push service."""
 
 import ssl
 from collections.abc import AsyncIterator, Iterator
@@ -21,6 +21,7 @@ from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
+from memory.notifications.push import MAX_SUBSCRIPTIONS, PushStore, PushSubscription
 from memory.postgres import Postgres
 from negotiation.commands import CastVote, Command
 from negotiation.debate.mediator import Move
@@ -54,6 +55,7 @@ from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
 from serving.plan_store import PlanStore
 from tests.certificates import write_self_signed
 from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
+from tests.fakes.push_service import PushService
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, answer, make_config, make_list, make_time
 from tests.mail import MailServer, read_calendar, read_text
 
@@ -73,6 +75,8 @@ class Group:
         self.ana = f"ana-{self.id}"
         self.ben = f"ben-{self.id}"
         self.addresses = AddressStore(postgres)
+        self.subscriptions = PushStore(postgres)
+        self.networks = "127.0.0.1/32"
         self.configure()
         self.plans = PlanStore(journal, self.room.clock, Mock())
 
@@ -98,6 +102,7 @@ class Group:
         smtp = self.mail.settings | smtp
         settings = Settings(
             smtp=smtp,
+            webhooks={"networks": self.networks},
             pause_scale=pause_scale,
             public_url="https://parley.example/",
             now=OPENED_AT + timedelta(minutes=minutes),
@@ -134,6 +139,9 @@ class Group:
     async def confirm(self, person: str) -> None:
         await self.addresses.request(person, f"{person}@example.org", person)
         assert await self.addresses.confirm(person)
+
+    async def subscribe(self, person: str, service: PushService) -> None:
+        await self.subscriptions.put(person, "", PushSubscription(**service.subscription))
 
     async def list_kinds(self, person: str) -> list[str]:
         return sorted(notification.kind for notification in await InboxStore(self.postgres).list_latest(person, 50))
@@ -397,8 +405,9 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
 
 async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group: Group) -> None:
     await group.count("fri", unchecked=frozenset({"fri"}))
-    await group.deliver(host=None)
+    await group.deliver(pause_scale=100)
     await InboxStore(group.postgres).mark_read(group.ana, OPENED_AT, room=group.id)
+    await group.skip_waits()
     assert summarise(await group.deliver()) == [("Provisional", "REQUEST", 12, "TENTATIVE")]
 
 
@@ -448,7 +457,7 @@ async def test_message_survives_killed_workers_and_a_mail_outage(group: Group) -
     assert await group.deliver(port=find_free_port(), retry_s=3600) == []
     assert "connection" in (await group.addresses.load(group.ana)).last_error
     await group.skip_waits()
-    assert await killed.claim_email()
+    assert await killed.claim_notification()
     group.mail.refusals = ["451 Later"]
     assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
     await group.skip_waits()
@@ -528,3 +537,109 @@ async def test_login_needs_starttls_with_a_trusted_certificate(
             await send(secure, "wrong")
         await send(secure)
     assert len(secure.messages) == 1
+
+
+# --- Web Push
+
+
+@pytest.fixture
+async def phone(group: Group) -> AsyncIterator[PushService]:
+    """Ben's, who has no address."""
+    with PushService() as service:
+        await group.subscribe(group.ben, service)
+        yield service
+        await group.subscriptions.remove(group.ben, service.subscription["endpoint"])
+
+
+async def test_a_push_needs_no_mail_server_and_holds_only_fixed_words_and_a_link(
+    group: Group, phone: PushService
+) -> None:
+    await group.count("fri")
+    await group.deliver(host=None)
+    await group.deliver(host=None)
+
+    [push] = phone.pushes
+    topic = push.request.headers["topic"]
+    assert push.message == {"text": "There is news of a decision.", "link": f"#/rooms/{group.id}", "tag": topic}
+
+
+async def test_a_push_is_not_sent_for_what_was_read(group: Group, phone: PushService) -> None:
+    await group.count("fri")
+    await group.deliver(pause_scale=100)
+    await InboxStore(group.postgres).mark_read(group.ben, OPENED_AT)
+    await group.skip_waits()
+    await group.deliver()
+    assert phone.pushes == []
+
+
+@pytest.mark.parametrize("status", [429, 503])
+async def test_a_retried_push_repeats_neither_the_mail_nor_another_push(
+    group: Group, phone: PushService, status: int
+) -> None:
+    with PushService() as laptop:
+        await group.subscribe(group.ben, laptop)
+        await group.confirm(group.ben)
+        phone.refusals = [status, status]
+        await group.count("fri")
+        mailed = [message["To"] for message in await group.deliver()]
+        await group.subscriptions.remove(group.ben, laptop.subscription["endpoint"])
+
+    assert (len(phone.pushes), len(laptop.pushes), mailed.count(f"{group.ben}@example.org")) == (1, 1, 1)
+
+
+async def test_retried_mail_does_not_repeat_the_push(group: Group, phone: PushService) -> None:
+    await group.confirm(group.ben)
+    await group.count("fri")
+    assert await group.deliver(retry_s=1000, port=find_free_port()) == []
+    assert len(phone.pushes) == 1
+
+    await group.skip_waits()
+    assert len(await group.deliver()) == 2
+    assert len(phone.pushes) == 1
+
+
+async def test_a_renewed_notification_is_pushed_again(group: Group, phone: PushService) -> None:
+    inbox = InboxStore(group.postgres)
+    for _ in range(2):
+        await inbox.notify(group.ben, group.id, "stopped_settling")
+        await group.deliver()
+        await inbox.mark_read(group.ben, OPENED_AT)
+    await group.count("fri")
+    await group.deliver()
+
+    assert phone.texts == ["There is news for you."] * 2 + ["There is news of a decision."]
+    assert len({len(push.request.body) for push in phone.pushes}) == 1
+
+
+@pytest.mark.parametrize("status", [403, 404, 410])
+async def test_a_gone_subscription_is_dropped(group: Group, phone: PushService, status: int) -> None:
+    phone.refusals = [status]
+    await group.count("fri")
+    await group.deliver()
+    assert (phone.pushes, await group.subscriptions.list_for_person(group.ben)) == ([], [])
+
+
+async def test_no_push_goes_to_a_private_address(group: Group, phone: PushService) -> None:
+    group.networks = ""
+    phone.refusals = [500]
+    await group.count("fri")
+    await group.deliver(tries=2)
+    assert (phone.refusals, phone.pushes) == ([500], [])
+
+
+async def test_a_new_subscription_replaces_the_oldest_of_too_many(group: Group) -> None:
+    endpoints = [f"https://push.invalid/{group.id}/{number}" for number in range(MAX_SUBSCRIPTIONS + 1)]
+    for endpoint in [*endpoints, endpoints[-1]]:
+        await group.subscriptions.put(group.ben, "", PushSubscription(endpoint=endpoint, p256dh="", auth=""))
+    assert [each.endpoint for each in await group.subscriptions.list_for_person(group.ben)] == endpoints[:0:-1]
+
+
+async def test_an_address_reaches_only_while_mail_is_sent_to_it(group: Group) -> None:
+    async def list_unreachable(*, has_mail: bool) -> list[str]:
+        people = [group.ana, group.ben]
+        return [*await group.subscriptions.name_unreachable(people, group.id, has_mail=has_mail, has_bot=True)]
+
+    assert await list_unreachable(has_mail=True) == [group.ben]
+    assert await list_unreachable(has_mail=False) == [group.ana, group.ben]
+    await group.addresses.unsubscribe((await group.addresses.load(group.ana)).unsubscribe_token)
+    assert await list_unreachable(has_mail=True) == [group.ana, group.ben]

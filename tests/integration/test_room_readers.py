@@ -44,6 +44,7 @@ from serving.api.rooms import list_rooms
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.chat_workspace import ChatWorkspace
+from serving.composition import Adapters
 from serving.notifications.worker import NotificationWorker
 from serving.projection.recounts import ConflictNotifier
 from serving.room_index import load_listed_rooms
@@ -58,6 +59,13 @@ from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.mail import MailServer, read_text
 from tests.stores_fixtures import new_database
+
+
+async def notify(adapters: Adapters) -> None:
+    worker = NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans)
+    await worker.notify_due()
+    if worker.sending:
+        await worker.sending
 
 
 class Ana:
@@ -89,7 +97,7 @@ class Ana:
         twins = {person: Debater(person, says="I am hungry.") for person in ("ana", "ben")}
         journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
         await Room(config, twins, journal, PlainTeam, mediator=ScriptedMediator([move])).run()
-        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans).notify_due()
+        await notify(adapters)
 
     async def submit(self, submission: Submission, room: str = "closed") -> None:
         history = RoomHistory(await self.adapters.journal.read(f"room/{room}"))
@@ -117,7 +125,7 @@ async def ana(
         adapters = harness.adapters
         await ana.run_room("closed")
         await ana.run_room("open", expected=3)
-        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans).notify_due()
+        await notify(adapters)
         await harness.projector().rebuild_project("p")
         yield ana
 

@@ -88,7 +88,7 @@ function renderDetailsForm(me) {
 }
 
 /** @param {Session} me */
-async function showBotCode(me) {
+export async function showBotCode(me) {
   const { code } = await post("/people/{uid}/bot-codes", { uid: me.uid });
   const hint = "On Matrix, type ! for the slash. It works once, for 15 minutes. Whoever sends it can act as you.";
   const command = input("code", { readonly: true, value: `/account ${code}` });

@@ -4,6 +4,7 @@ import { Problem, del, get, post, put, token } from "../lib/api.js";
 import { navigate, randomId } from "../lib/dom.js";
 import { toast } from "../lib/widgets.js";
 import { slugify } from "../lib/format.js";
+import { turnOffPush } from "../notifications/push.js";
 
 /** @type {Api.AuthSettingsOut} */
 let auth;
@@ -75,6 +76,7 @@ export async function createPerson(me, name) {
 
 /** @param {{ next?: string }} options */
 export async function signOut({ next = "#/" } = {}) {
+  await turnOffPush();
   token.drop();
   if ((await get("/server")).auth.has_session) await del("/auth/session");
   localStorage.setItem("prompt", "login"); // The provider's session remains, so force the next user to authenticate.

@@ -2,7 +2,7 @@
 
 import { askQuestion, questionField } from "../question/ask.js";
 import { renderCopyableLink, renderLinkNotice, renderQrCode } from "../invitations/share.js";
-import { del, post, token } from "../lib/api.js";
+import { del, fieldProblem, post, token } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
   actions,
@@ -18,6 +18,8 @@ import {
   submitButton,
   toast,
 } from "../lib/widgets.js";
+import { isInstalled } from "../notifications/push.js";
+import { scheduleOffer } from "../notifications/reach.js";
 import { openSample } from "../projects/sample.js";
 import { renderDebatePicture } from "../settings/mode.js";
 import { getTimezone, signIn, signOut } from "./session.js";
@@ -76,8 +78,20 @@ export function renderSignInOptions(me, { takesToken = true } = {}) {
       h("p", "If this is your server, run ", h("code", "parley sign-in"), " and open the link that it prints."),
     sends_email && renderEmailSignIn(),
     h("small", "Where you are already signed in, open your account and choose “Add a device”."),
+    isInstalled() && renderLinkForm(),
     takesToken && h("details", h("summary", "Use a token"), renderTokenForm(me)),
   ];
+}
+
+/** An installed app has no address bar, and an iPhone opens every link in Safari instead. */
+function renderLinkForm() {
+  /** @param {Fields} data */
+  const open = (data) => {
+    const [, signed] = data.get("link").trim().split("#/sign-in/");
+    if (!signed) throw fieldProblem("link", "This is not a sign-in link. Copy the whole link.");
+    navigate(`#/sign-in/${signed}`);
+  };
+  return form(open, field("Paste your sign-in link", input("link", { required: true })), submitButton("Use the link"));
 }
 
 function renderEmailSignIn() {
@@ -127,10 +141,20 @@ export function renderDeadLink(error) {
 
 /**
  * The link is used only by a click: mail scanners open links, and it may be somebody else's.
+ * With the `part` "app", an installed app starts here every time, long after its link has been used.
  * @param {ViewContext} context
  */
-export const signInView = ({ id }) =>
-  post("/auth/session/preview", { body: { token: id } }).then((choices) => renderChoices(id, choices), renderDeadLink);
+export function signInView({ me, id, part }) {
+  const goHome = () => {
+    location.replace("#/projects");
+    return h("h1", "Parley");
+  };
+  if (part === "app" && me.uid) return goHome();
+  return post("/auth/session/preview", { body: { token: id } }).then(
+    (choices) => renderChoices(id, choices),
+    (error) => (part === "app" && !error.retryable ? goHome() : renderDeadLink(error)),
+  );
+}
 
 /** @param {string} id @param {Api.SignInChoices} choices */
 function renderChoices(id, { is_setup, people }) {
@@ -138,6 +162,7 @@ function renderChoices(id, { is_setup, people }) {
   const start = async (body) => {
     const { uid } = await post("/auth/session", { body: { token: id, timezone: getTimezone(), ...body } });
     token.drop();
+    if (is_setup) scheduleOffer("later");
     return uid;
   };
   /** @param {string} person */
@@ -192,26 +217,31 @@ export function confirmSignOut(me, next) {
 }
 
 /** @param {Session} me */
+export async function addDevice(me) {
+  const link = await post("/people/{uid}/sign-in-links", { uid: me.uid });
+  openDialog(
+    "Add a device",
+    h(
+      ".stack",
+      h("p", h("b", "Let nobody else see this: it signs in as you.")),
+      h("p", "Scan the code with your other device. It works once, for 15 minutes."),
+      renderLinkNotice(link),
+      renderQrCode(link),
+      renderCopyableLink("Sign-in link", link),
+    ),
+  );
+}
+
+/** @param {Session} me */
 export function renderDevices(me) {
-  const add = async () => {
-    const link = await post("/people/{uid}/sign-in-links", { uid: me.uid });
-    openDialog(
-      "Add a device",
-      h(
-        ".stack",
-        h("p", h("b", "Let nobody else see this: it signs in as you.")),
-        h("p", "Scan the code with your other device. It works once, for 15 minutes."),
-        renderLinkNotice(link),
-        renderQrCode(link),
-        renderCopyableLink("Sign-in link", link),
-      ),
-    );
-  };
   const ways = me.auth.sends_email ? "a second device or an e-mail address" : "a second device";
   return section(
     "Devices",
     `You have no password. Add ${ways}, so that you can get back in if you sign out or lose this one.`,
-    actions(button("Add a device", add), quietButton("Sign out everywhere else", confirmSignOutElsewhere)),
+    actions(
+      button("Add a device", () => addDevice(me)),
+      quietButton("Sign out everywhere else", confirmSignOutElsewhere),
+    ),
   );
 }
 

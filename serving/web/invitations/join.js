@@ -5,6 +5,7 @@ import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "
 import { path, post, put } from "../lib/api.js";
 import { fill, findOne, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
+import { scheduleOffer } from "../notifications/reach.js";
 import { finishJoining } from "../privacy/choice.js";
 import { createBallot, describeSending } from "../room/ballot.js";
 import { renderProposal } from "../room/proposal.js";
@@ -146,6 +147,7 @@ function renderJoinForm(me, token, invitation) {
       if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room));
       throw error;
     });
+    if (!me.uid) scheduleOffer();
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
     if (objects && invitation.room && proposal) await sendObjection(invitation.room, uid, proposal.id, data);
     else if (agree) toast("You have agreed.");

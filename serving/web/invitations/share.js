@@ -20,21 +20,21 @@ import { renderMarkdown } from "../lib/markdown.js";
 /** What to know about a link that works only on this computer. @param {Api.ShownLink} link */
 export const renderLinkNotice = ({ notice }) => notice !== "" && h(".inset", renderMarkdown(notice));
 
-/** @param {HTMLInputElement} address */
-async function copyLink(address) {
+/** @param {HTMLInputElement | HTMLTextAreaElement} address */
+export async function copyText(address, name = "Link") {
   address.select();
   // The Clipboard API needs HTTPS, which a home network does not have.
   const copied = await (navigator.clipboard?.writeText(address.value).then(
     () => true,
     () => false,
   ) ?? document.execCommand("copy"));
-  toast(copied ? "Link copied." : "Copy the selected link.");
+  toast(copied ? `${name} copied.` : `Copy the selected ${name.toLowerCase()}.`);
 }
 
 /** @param {string} label @param {Api.ScannableLink} link @param {Child[]} buttons */
 export function renderCopyableLink(label, { url }, ...buttons) {
   const address = input("link", { readonly: true, value: url, onfocus: () => address.select() });
-  const copy = () => copyLink(address);
+  const copy = () => copyText(address);
   return h(".stack", field(label, address), actions(button("Copy link", copy, { class: "primary" }), buttons));
 }
 
@@ -102,7 +102,7 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
   const create = async () => {
     await post("/projects/{id}/links", { id: project, body: { room } });
     await load();
-    await copyLink(findOne(element, "input"));
+    await copyText(findOne(element, "input"));
   };
   const load = async () => {
     const links = await get("/projects/{id}/links", { id: project });

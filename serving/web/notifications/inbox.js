@@ -12,6 +12,7 @@ import { isTakenFrom } from "../room/title.js";
 import { renderDigest } from "./digest.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
+import { renderPushSettings } from "./reach.js";
 
 const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
@@ -141,8 +142,9 @@ function announces(notification, questions) {
 
 /** @param {ViewContext} context */
 export async function inboxView({ me }) {
-  const [inbox, settings] = await Promise.all([
+  const [inbox, ...settings] = await Promise.all([
     get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
+    renderPushSettings(me.uid),
     renderEmailSettings(me),
   ]);
   const proposed = await loadProposed(me, inbox.notifications);
@@ -213,6 +215,6 @@ export async function inboxView({ me }) {
     ),
     waiting,
     h(".stack.questions", cards),
-    h(".columns", h(".stack", newest ? [list, more] : nothing, aboutFiles), settings),
+    h(".columns", h(".stack", newest ? [list, more] : nothing, aboutFiles), h(".stack", settings)),
   ];
 }

@@ -5,6 +5,7 @@ import { fill, findOne, h, navigate, randomId } from "../lib/dom.js";
 import { slugify } from "../lib/format.js";
 import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
+import { describeUnreachable } from "../notifications/reach.js";
 import { isNamed, renderTitle } from "../room/title.js";
 import { renderMissingDebate } from "../settings/mode.js";
 import { createLineChoice } from "./ends.js";
@@ -252,6 +253,7 @@ function renderPreview(
     renderTerms(names, server.voting_rules, earlier, !existing && field("Name of the project", projectName)),
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
+  const unreachable = describeUnreachable(preview.unreachable);
   const isSecret = Boolean(earlier?.config.is_secret);
   const mode = createModeSwitch(preview.mode, preview.may_debate);
   mode.setSecret(isSecret);
@@ -275,6 +277,7 @@ function renderPreview(
     mode.element,
     !server.model && renderMissingDebate(me),
     ends.element,
+    unreachable && h("p.unreachable", unreachable, " You get a reminder to paste into your chat."),
     awaitsMembers &&
       h(
         "p",

@@ -1,9 +1,7 @@
 // What a participant can do after answering, or after joining too late to answer.
 
 import { path } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
-import { createFoldedCard } from "../lib/widgets.js";
-import { renderEmailForm } from "../notifications/email.js";
+import { h, redraw } from "../lib/dom.js";
 import { isActive } from "./status.js";
 
 /**
@@ -26,18 +24,13 @@ const isAboutFood = ({ understanding: { topics, lists } }) =>
 export const needsLimitsFirst = (state) =>
   state.is_guest && state.isParticipant && state.status === "open" && isAboutFood(state);
 
-/** Return the `element`, the offer of `limits`, the `email` card, and `update(state)`, which keeps a half-typed address. */
+/** Return the `element`, the offer of `limits`, and `update(state)`. */
 export function createNextSteps() {
   const limits = h("p.limits-offer");
-  const offer = h("h2");
-  const fields = h(".stack");
-  const email = createFoldedCard(offer, fields);
   const element = h(".stack", limits);
-  /** @type {Promise<Child>} */
-  let loading;
   /** @param {Room} state */
-  const update = async (state) => {
-    const { me, room_id, status, winner, response, config } = state;
+  const update = (state) => {
+    const { room_id, status, winner, response } = state;
     const isDecided = status === "closed" && Boolean(winner);
     element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && response !== "none"));
     limits.hidden = !touchesLimits(state);
@@ -50,12 +43,6 @@ export function createNextSteps() {
         isAboutFood(state) ? "your allergies, times and budget" : "your times and budget",
       ),
     ]);
-    if (element.hidden) return email.present(false, false);
-    if (!config.wait_for_people) return;
-    const form = await (loading ??= renderEmailForm(me));
-    fill(offer, isDecided ? "Hear of changes by e-mail" : "Get the result by e-mail");
-    redraw(fields, "once", () => form);
-    email.present(Boolean(form), !isDecided);
   };
-  return { element, limits, email: email.element, update };
+  return { element, limits, update };
 }

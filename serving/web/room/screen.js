@@ -11,6 +11,7 @@ import { renderRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
+import { renderReminder } from "../notifications/reach.js";
 import { createDebate, isDebating } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
@@ -85,7 +86,7 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, shared.choice, offers.element, belowResult, seatRequests],
+      [beforeResult, record, shared.choice, offers.element, belowResult, seatRequests, shared.reminder],
       [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
@@ -138,7 +139,6 @@ export function createScreen(first, remove) {
     move(aboutLimits, isOpen ? unfolded : inPrivate);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
-    move(nextSteps.email, isOpen ? nextSteps.element : folded);
     for (const part of [shared, position, offers, ballot, why, own, participation, debate, nextSteps])
       part.update(state);
   };
@@ -155,6 +155,7 @@ function createSharedParts(remove) {
     response: h(".response"),
     outcome: h(".stack"),
     choice: h(".stack"),
+    reminder: h(".stack"),
     grid: h("div"),
     controls: actions(),
     cost: h("div"),
@@ -182,6 +183,8 @@ function createSharedParts(remove) {
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
     const maySpeak = status === "open" && Boolean(debate?.you) && !state.is_guest;
     redraw(parts.choice, maySpeak, () => maySpeak && renderRoomChoiceOffer(state));
+    const mayRemind = status === "open" && state.may_manage && state.config.wait_for_people;
+    redraw(parts.reminder, [mayRemind, state.participants], () => mayRemind && renderReminder(state.room_id));
     redraw(parts.grid, [poll, status, result], () => poll && renderGrid(state, poll));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, state.turnout, debate], () => renderControls(state));

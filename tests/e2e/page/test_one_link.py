@@ -100,8 +100,9 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     answer(omar, "If need be", "Yes", "No")
     assert count_clicks_and_fields(omar) == [4, 1]
     omar.expect_text("2 have answered")
-    omar.type("E-mail address", "omar@example.org")
     inspect(omar, "answered")
+    omar.press("Add e-mail")
+    omar.type("E-mail address", "omar@example.org")
     omar.press("Send confirmation link")
     omar.page.goto(find_link(mail.wait_for("omar@example.org", "Confirm")))
     omar.press("Confirm my address")
