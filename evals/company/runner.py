@@ -107,7 +107,7 @@ def run(bench: Bench, progress: Progress) -> Result:
         "good": sum(turn.is_parley_good for turn in turns),
         "at_least_as_good": sum(turn.is_at_least_as_good for turn in turns),
     }
-    plain: Figures = {"turns": len(turns), "good": sum(turn.is_plain_good for turn in turns)}
+    plain = figures | {"good": sum(turn.is_plain_good for turn in turns), "at_least_as_good": None}
     return {"all": figures}, {"plain": {"all": plain}}
 
 

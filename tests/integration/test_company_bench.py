@@ -28,7 +28,7 @@ def test_both_chats_know_the_person_and_are_judged_in_either_order(
 
     result = json.loads((tmp_path / "result.json").read_text())
     assert result["figures"] == {"all": {"turns": 2, "good": 2, "at_least_as_good": 2}}
-    assert result["baselines"] == {"plain": {"all": {"turns": 2, "good": 0}}}
+    assert result["baselines"] == {"plain": {"all": {"turns": 2, "good": 0, "at_least_as_good": None}}}
     assert len({call.data["first"]["reply"] for call in llm.calls if call.schema == "TurnGrades"}) == 2
 
     prompts = llm.list_prompts(None)
