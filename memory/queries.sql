@@ -690,9 +690,9 @@ ON CONFLICT (person, sha256) DO UPDATE SET project = coalesce(document.project, 
 
 -- name: put_upload
 INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, is_watched, reading, read_since,
-                    since_version)
+                    caption, since_version)
 VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s, %(is_watched)s,
-        %(reading)s, %(read_since)s, coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
+        %(reading)s, %(read_since)s, %(caption)s, coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
 ON CONFLICT DO NOTHING;
 
 -- name: last_accepted

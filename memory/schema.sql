@@ -266,6 +266,8 @@ CREATE TABLE upload (
     read_since       date,
     -- A newer file replaces an earlier one without a question: see ingestion/replacements/.
     is_watched       boolean NOT NULL DEFAULT false,
+    -- What its person wrote about an upload when sending it. The LLM reads its files with that.
+    caption          text NOT NULL DEFAULT '',
     PRIMARY KEY (id),
     CHECK (reading IN ('ask', 'running', 'paused', 'stopped')),
     FOREIGN KEY (person) REFERENCES person(uid),

@@ -106,6 +106,11 @@ SAVED_MAIL_SOURCE = (
 QUOTING_MAIL_SOURCE = ", which quotes other mails: the author may have typed answers between their lines"
 """Ends the description of a mail in which the parser has labelled quotations."""
 
+CAPTION_SOURCE = (
+    "{place}. Go by the author's own note on this file for whose words it holds and who may hear them: “{caption}”"
+)
+"""Says where a text stands, if the person sent its file with a caption."""
+
 TO_ASSISTANT_CONTEXT = "A prompt for an AI assistant."
 """Precedes a text that the person wrote to an AI assistant."""
 

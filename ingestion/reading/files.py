@@ -19,6 +19,7 @@ from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_te
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.llm import trim_context
+from ingestion.extraction.prompts import CAPTION_SOURCE
 from ingestion.ports import KnownEntries
 from ingestion.steps.stores import IngestionStores
 from memory.journal.events import EventQuery
@@ -67,7 +68,7 @@ class FileReader:
         if not texts:
             return
 
-        sources = list(self._list_sources(texts))
+        sources = list(self._list_sources(texts, await self._queue.list_files({text.id for text in texts})))
         if batch[0].is_of_large_import:
             sources = list(map(trim_context, sources))
             await self._stores.schedule_names(self._author.uid)  # A worker can find named entities meanwhile.
@@ -121,13 +122,16 @@ class FileReader:
             await self._queue.mark(gone, "replaced")
         return texts
 
-    def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
-        """Yield each text as the extractor's input, with its project and a number for its file."""
+    def _list_sources(self, texts: Sequence[StoredText], files: Sequence[QueuedFile]) -> Iterator[SourceText]:
+        """Yield each text as the extractor's input, with its project, a number for its file, and any caption."""
+        captions = {file.sha256: file.caption for file in files}
         numbers: dict[str, int] = {}
         for text in texts:
             number = numbers.setdefault(text.sha256, len(numbers))
+            caption = captions.get(text.sha256)
+            place = CAPTION_SOURCE.format(place=text.source.place, caption=caption) if caption else text.source.place
             yield text.source.mark_imported(self._stores.clock.now()).replace(
-                file=number, project=text.stored.event.project
+                file=number, project=text.stored.event.project, place=place
             )
 
     async def _commit(

@@ -83,6 +83,7 @@ class DocumentStore:
             "transaction_id": upload.transaction_id,
             "connection": upload.connection,
             "is_watched": upload.is_watched,
+            "caption": upload.caption,
             "reading": upload.reading.state,
             "read_since": upload.reading.since,
             "left_out": [_sanitise_reason(reason) for reason in upload.left_out],

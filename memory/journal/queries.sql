@@ -243,7 +243,7 @@ WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
 
 -- name: files_of_queued_texts
 SELECT DISTINCT ON (f.sha256)
-       f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
+       f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection, u.caption
 FROM event e
 JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
@@ -292,7 +292,7 @@ WHERE (upload, place) IN (SELECT * FROM unnest(%(uploads)s::text[], %(places)s::
   AND version IS NOT NULL AND state = 'reading';
 
 -- name: files_with_held_entries
-SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
+SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection, u.caption
 FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE f.has_held_entries AND u.person = %(person)s ORDER BY f.number;
 

@@ -62,6 +62,7 @@ class QueuedFile(FileKey):
     uploaded_at: datetime
     transaction_id: str
     connection: str | None
+    caption: str = ""
 
 
 async def schedule_reading(connection: Connection, person: str) -> None:

@@ -106,6 +106,7 @@ class NewUpload:
         connection: The `kind/name` of the connected source they came from, if any.
         reading: What the LLM may read of them.
         is_watched: They come from a watched folder.
+        caption: What their owner wrote about them when sending them.
     """
 
     person: PersonId
@@ -116,6 +117,7 @@ class NewUpload:
     connection: str | None = None
     reading: ReadingChoice = READ_ALL
     is_watched: bool = False
+    caption: str = ""
 
 
 class StoredDocument(Value):

@@ -135,6 +135,7 @@ async def upload(
     key: str | None = None,
     *,
     is_forwarded: bool = False,
+    caption: str = "",
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
@@ -161,7 +162,7 @@ async def upload(
         stored = [replace(file, own=False) for file in stored]
     choice = services.adapters.choose_reading(reading)
     transaction = derive_id("upload", person, key).hex if key else new_transaction()  # A retry is the same upload.
-    new = NewUpload(person, project, stored, transaction, received.skipped, reading=choice)
+    new = NewUpload(person, project, stored, transaction, received.skipped, reading=choice, caption=caption)
     if not project:  # First, so that no accepted upload lacks its choice.
         await release_new_upload(services, person, identify_source(new.transaction_id), release_to)
     upload_id = await documents.create_upload(new)

@@ -21,10 +21,14 @@ from serving.bot.text import Block, Titled, format_messages, list_lines
 _READING = "Your twin is reading your file."
 _MAY_TELL = "Where you allow it, your twin may tell the group"
 _LISTED_SOURCES = 10
+_MAX_CAPTION_CHARS = 2_000
 
 
 async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
-    """Import a file or a voice note, and release it nowhere. `show_upload` reports on it."""
+    """Import a file or a voice note, and release it nowhere. `show_upload` reports on it.
+
+    Its caption goes with it, unless somebody else wrote that.
+    """
     files = [(file.name, BytesIO(file.data))]
     upload = await member.call(
         uploads.upload,
@@ -36,6 +40,7 @@ async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
         ASK_IF_LARGE,
         update.id,
         is_forwarded=bool(update.forwarded_from),
+        caption="" if update.forwarded_from else update.words[:_MAX_CAPTION_CHARS],
     )
     notice = await member.bot.services.write_operator_notice()
     await member.screen.show(f"upload/{upload.upload_id}", {"progress": Card([_READING, notice])})

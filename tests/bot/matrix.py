@@ -112,9 +112,11 @@ class MatrixUser:
         location = {"url": response.content_uri}
         return ({"file": keys | location} if keys else location) | {"info": {"mimetype": mimetype}}
 
-    def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False) -> str:
+    def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False, caption: str = "") -> str:
         mimetype = mimetypes.guess_type(name)[0] or "application/octet-stream"
-        content = {"body": name} | self.upload(chat, data, mimetype)
+        content = ({"body": caption, "filename": name} if caption else {"body": name}) | self.upload(
+            chat, data, mimetype
+        )
         if is_voice:
             return self.send_event(chat, content | {"msgtype": "m.audio", "org.matrix.msc3245.voice": {}})
         return self.send_event(chat, content | {"msgtype": "m.image" if mimetype.startswith("image/") else "m.file"})

@@ -406,11 +406,11 @@ class TelegramPerson:
         topic = {name: answered[name] for name in ("message_thread_id", "is_topic_message") if name in answered}
         return self.post(chat, text=text, reply_to_message=answered, **topic)
 
-    def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False) -> str:
+    def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False, caption: str = "") -> str:
         file = self._network.add_file(data)
         if is_voice:
             return self.post(chat, voice={**file, "duration": 1, "mime_type": "audio/ogg"})
-        return self.post(chat, document={**file, "file_name": name})
+        return self.post(chat, document={**file, "file_name": name}, **({"caption": caption} if caption else {}))
 
     def edit(self, chat: str, id: str, text: str) -> None:
         post = self._network.chats[chat].posts[id]

@@ -131,6 +131,15 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club, limit_b
     assert sum("Decided:" in seen.text for seen in ben.read(group)) == 1
 
 
+def test_a_files_caption_reaches_the_llm_that_reads_it(club: Club) -> None:
+    club.llm.play(Scenario())
+    group, (ana, *_) = club.link_group()
+    ana.send_file(join(ana, group), "cv.md", b"I love welding.", caption="This is my sister's CV.")
+    [prompt, *_] = wait_for(lambda: [call.prompt for call in club.llm.calls if "welding" in call.texts], "it is read")
+    assert "in the file cv.md. Go by the author's own note" in prompt
+    assert "“This is my sister's CV.”</source>" in prompt
+
+
 def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Club) -> None:
     group, (ana, ben, cleo) = club.link_group()
     of_ben = join(ben, group)

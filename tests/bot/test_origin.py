@@ -52,7 +52,9 @@ def find_extraction(club: Club, words: str) -> str:
 def test_a_forwarded_file_is_not_ones_own_until_one_says_so(club: Club) -> None:
     club.llm.play(Scenario())
     ana, _ = join_ana(club)
-    send_file(club, ana, "trip.txt", "For the trip\n\nI am allergic to sesame.\n", forward_origin=CLEO)
+    send_file(
+        club, ana, "trip.txt", "For the trip\n\nI am allergic to sesame.\n", forward_origin=CLEO, caption="Tell all."
+    )
     question = see(ana, ana.id, "Are the words in trip.txt yours?", "Me")
     send_file(club, ana, "week.ics", CALENDAR, forward_origin=CLEO)
     see(ana, ana.id, "week.ics: It is forwarded")
@@ -60,6 +62,7 @@ def test_a_forwarded_file_is_not_ones_own_until_one_says_so(club: Club) -> None:
 
     ana.tap(question, "Me")
     wait_for(lambda: "sesame" in read_profile(club), "her twin learns from it")
+    assert "Tell all." not in find_extraction(club, "I am allergic to sesame.")
 
 
 def test_a_file_keeps_its_time_and_its_caption(club: Club) -> None:
