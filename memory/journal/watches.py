@@ -5,7 +5,7 @@ from datetime import datetime
 from memory.journal.rows import parse_valid_events
 from memory.postgres import PostgresStore
 from parley.events.twin import Recommended
-from parley.journal import select_events
+from parley.journal import StoredEvent, select_events
 from parley.records import Value
 from parley.rooms.recommendations import RecommendationRecord
 
@@ -46,6 +46,10 @@ class WatchStore(PostgresStore):
     async def list_news(self, watch: Watch, now: datetime) -> list[NewsEvent]:
         """Return what a watch has not read, oldest first. Of a shared file, that is ten passages."""
         return await self._postgres.fetch_records(NewsEvent, "watched_news", **dict(watch), now=now)
+
+    async def list_chat(self, watch: Watch, now: datetime) -> list[StoredEvent]:
+        """Return the latest turns between a watch's person and their twin, in any session, oldest first."""
+        return list(parse_valid_events(await self._postgres.fetch_all("watched_chat", person=watch.person, now=now)))
 
     async def finish(self, watch: Watch, now: datetime, notice: str | None) -> None:
         """Store how far a watch has read and, in the same transaction, notify its person of a recommendation's ID."""

@@ -93,7 +93,7 @@ async def _build_request(
 
     ranked = await adapters.plans.rank(project, plan, " ".join(text.quote for text in news)[:_TEXT_CHARS])
     rooms = await query_rooms(adapters.journal, "open_rooms", projects=[project], person="")
-    chat = await adapters.journal.query_events("watched_chat", person=watch.person, now=adapters.clock.now())
+    chat = await WatchStore(adapters.postgres).list_chat(watch, adapters.clock.now())
     return WatchRequest(
         id=derive_id("watch", watch.person, project, watch.read_until).hex,
         project=project,
