@@ -43,6 +43,7 @@ class Miss(Value):
     at: datetime
     question: str
     text: str = Field(description="What the twin expected, and what the person did.")
+    id: str = Field(default="", description="The journal ID of the person's answer.")
 
 
 class CheckedGuess(Value):
@@ -105,7 +106,7 @@ def measure_faithfulness(events: Sequence[StoredEvent], sure_to_settle: int = _S
         if miss is not None:
             hits.append(not miss)
         if miss:
-            misses.append(Miss(at=stored.occurred_at, question=question, text=miss))
+            misses.append(Miss(at=stored.occurred_at, question=question, text=miss, id=str(stored.id)))
 
     ratings = {rated.rating.evidence: rated.rating for rated in select_events(events, AnswerRated)}.values()
     return Faithfulness(

@@ -298,6 +298,7 @@ WHERE kind = 'recommended' AND key = %(key)s AND NOT cites_withdrawn(payload, re
 SELECT session_id, opening, ts FROM chat_message latest, LATERAL (
     SELECT left(payload ->> 'content', 120) AS opening FROM chat_message c, LATERAL (SELECT payload FROM event WHERE id = c.id LIMIT 1) e
     WHERE (person, session_id, role) = (latest.person, latest.session_id, 'person') AND payload ->> 'content' <> ''
+      AND NOT starts_with(payload ->> 'message_id', 'question-') -- The twin has opened that session.
     ORDER BY version LIMIT 1
 ) first
 WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;

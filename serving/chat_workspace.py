@@ -69,12 +69,12 @@ _VERDICTS = {
 class ChatWorkspace:
     """Lets a twin's chat tools read its person's rooms and inbox, and ask for advice. Implements `Workspace`."""
 
-    def __init__(self, adapters: Adapters) -> None:
+    def __init__(self, adapters: Adapters, services: Services | None = None) -> None:
         self._postgres = adapters.postgres
         self._journal = adapters.journal
         self._clock = adapters.clock
         self._plans = adapters.plans
-        self._services = Services(adapters, listens=False)
+        self._services = services or Services(adapters, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[ToolTarget]:
         """Describe the person's projects, their open tasks and their latest 20 rooms."""
@@ -153,7 +153,15 @@ class ChatWorkspace:
                     is_free = line.state == "holds" and (line.is_offered or not line.owner)
                     if line.task and (is_own or is_free):
                         cited = _cite_task(line.task.label, line, decision, title, today)
-                        task = OwnTask(project, line.id, line.task.label, line.state == "done", cited, not is_own)
+                        task = OwnTask(
+                            project,
+                            line.id,
+                            line.task.label,
+                            line.state == "done",
+                            cited,
+                            not is_own,
+                            line.is_overdue(today),
+                        )
                         tasks.append((line, task))
 
         tasks.sort(key=lambda pair: _rank_task(pair[0]))
@@ -256,7 +264,7 @@ class ChatWorkspace:
 
         offered = GroupQuestion(project=view.config.question.project, room=view.id, question=tool.text)
         text = f"Nothing is sent yet. One tap on the card below posts this in the room: “{tool.text}”"
-        return replace(_quote_room(text, await load_listed_room(self._journal, view.id)), group_question=offered)
+        return replace(quote_room(text, await load_listed_room(self._journal, view.id)), group_question=offered)
 
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
@@ -333,7 +341,7 @@ class ChatWorkspace:
             text += f" ({notification.heading})"
         elif notification.kind != "conflict":  # its words must be erased with their evidence
             text += f" {notification.text}"
-        return _quote_room(text, room)
+        return quote_room(text, room)
 
     async def _warn_if_ended(self, room: ListedRoom) -> str:
         """Return a warning to put before a room's result if later decisions have ended any of it, or else "".
@@ -382,7 +390,7 @@ def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
         text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
-    return _quote_room(text, room, *question.evidence)
+    return quote_room(text, room, *question.evidence)
 
 
 def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
@@ -489,7 +497,7 @@ def _describe_target(room: ListedRoom, timezone: str) -> ToolTarget:
     return ToolTarget(fields, _cite_room("", room))
 
 
-def _quote_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
+def quote_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     """Cite a room for a text that may repeat its words, so that a withdrawal there hides the answer."""
     return replace(_cite_room(text, room, *more), quoted_rooms={room.asked.room: room.summary.version})
 

@@ -192,6 +192,7 @@ class OwnTask:
     is_done: bool
     cited: ToolResult
     is_free: bool = False
+    is_overdue: bool = False
 
     @property
     def key(self) -> str:

@@ -22,6 +22,7 @@ EXEMPT = {
     **dict.fromkeys(("state_position", "correct_note", "submit_plan", "challenge_decision"), _NEEDS_DEBATE),
     "request_approval": _NEEDS_DEBATE,
     "review_decision": "It needs a debate, and so an LLM. It reads one room's stream, and extends one twin's.",
+    "take_question": "It needs an LLM, reads what `get_opening` does, and writes two events.",
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
@@ -94,6 +95,7 @@ def twin(team: Team) -> None:
     """Talk to a twin, teach it, and take its advice."""
     word = team.prose.make_word()
     team.visit("wake_twin")
+    team.visit("get_opening")
     answer = team.visit(
         "chat: about a decision", session_id=word, project=PROJECT, message="What did we decide to eat?"
     )

@@ -336,6 +336,16 @@ class ChallengeOut(Model):
     room_id: str
 
 
+class ChatOpening(Model):
+    """What a twin has to say before its person writes."""
+
+    is_empty: bool
+    """The twin has been told nothing yet."""
+    news: list[parley.chat.PageLink]
+    """Overdue tasks, and then the latest unread notifications."""
+    question: OpeningQuestion | None
+
+
 class ChatOut(Model):
     """A twin's stored answer."""
 
@@ -1266,6 +1276,8 @@ class Miss(Model):
     question: str
     text: str
     """What the twin expected, and what the person did."""
+    id: str = ""
+    """The journal ID of the person's answer."""
 
 
 class ModelUsage(Model):
@@ -1366,6 +1378,14 @@ class OpenQuestion(Model):
     phase: str
     closes_at: datetime | None
     turnout: parley.rooms.outcomes.Turnout | None
+
+
+class OpeningQuestion(Model):
+    """What a twin would like to know."""
+
+    id: str
+    """POST /twin/{uid}/opening/{id}, and then reply in the session with this ID."""
+    text: str
 
 
 class Opinion(Model):

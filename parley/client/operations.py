@@ -1169,6 +1169,17 @@ class Operations:
     def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
         """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
 
+    @operation("GET", "/twin/{uid}/opening")
+    def get_opening(self, uid: str) -> models.ChatOpening:
+        """Get what has changed for you, and at most one question of your twin."""
+
+    @operation("POST", "/twin/{uid}/opening/{id}")
+    def take_question(self, uid: str, id: str) -> None:
+        """Begin the session `id` with your twin's question, so that it is not asked again.
+
+        To dismiss the question, send no reply.
+        """
+
     @operation("GET", "/twin/{uid}/profile", query=["as_of", "category"])
     def get_profile(
         self,

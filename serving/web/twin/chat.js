@@ -7,6 +7,7 @@ import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
 import { renderAnswer, renderAnswerText } from "./answer.js";
 import { renderInterviewEnd } from "./interview.js";
+import { isQuestion, renderOpening } from "./opening.js";
 import { createScroller } from "./scroller.js";
 import { INTERVIEW, renderTools } from "./tools.js";
 
@@ -31,22 +32,34 @@ export async function chatView({ me, id, signal }) {
   const element = h(".conversation");
   const log = h(".stack", { role: "log" });
   const scroller = createScroller(element, signal);
-  const greeting = renderGreeting(me);
+  const opening = renderOpening(me, !id);
   const interviewEnd = h("div");
 
-  /** @param {string} message @returns {ShowAnswer} */
+  /** Without a `message`, the twin speaks first. @param {string} message @returns {ShowAnswer} */
   const addMessage = (message) => {
     const answer = h("article.answer", { "aria-label": "Your twin" });
-    greeting.hidden = true;
+    opening.element.hidden = true;
     if (message === INTERVIEW) fill(interviewEnd, renderInterviewEnd(me, projects));
-    log.append(h(".message", renderTypedText(message)), answer);
+    if (message) log.append(h(".message", renderTypedText(message)));
+    log.append(answer);
     return (content, isBusy = false) => {
       answer.ariaBusy = isBusy ? "true" : null;
       scroller.follow(answer, () => fill(answer, avatar(me.name), h(".stack", content)));
     };
   };
+  /** What is typed below the twin's question continues that question's session. */
+  const continueQuestion = () => {
+    const question = opening.getQuestion();
+    if (!question) return;
+    conversation.session = question.id;
+    addMessage("")(renderAnswerText(question.text));
+    // If the question has lapsed, the message is sent without it.
+    const taking = post("/twin/{uid}/opening/{id}", { uid: me.uid, id: question.id });
+    lastDelivery = Promise.allSettled([lastDelivery, taking]).then(() => {});
+  };
   /** @type {Conversation["send"]} */
   const send = (message, tool) => {
+    if (!tool && message !== INTERVIEW) continueQuestion();
     history.replaceState(null, "", path`#/chat/${conversation.session}`);
     streamAnswer(conversation, { message, tool, message_id: randomId() }, addMessage(message));
     scroller.jumpToEnd();
@@ -65,7 +78,7 @@ export async function chatView({ me, id, signal }) {
   const composer = h(".composer", scroller.button, renderBox(send, stop));
   fill(
     element,
-    greeting,
+    opening.element,
     isInterview && h("p.lead", "Finish whenever you like. You then choose how far your twin may go."),
     log,
     interviewEnd,
@@ -79,14 +92,6 @@ export async function chatView({ me, id, signal }) {
   });
   return h(".columns.chat", element, h("aside.stack", renderSessions(sessions, id)));
 }
-
-/** @param {Session} me */
-const renderGreeting = (me) =>
-  h(
-    "div",
-    h("h1", `Hello, ${me.name}.`),
-    h("p.lead", "I am your twin. Tell me what you like and what never works for you, or ask me something."),
-  );
 
 /**
  * While an answer is being written and the box is empty, the style sheet shows Stop in place of Send.
@@ -118,8 +123,9 @@ function showHistory(conversation, turns, addMessage) {
   for (const { content, tool, message_id } of turns.filter(({ role }) => role === "person")) {
     const sent = /** @type {Sent} */ ({ message: content, tool, message_id });
     const answer = turns.find((turn) => turn.role === "twin" && turn.message_id === message_id);
-    const show = addMessage(content);
-    if (answer) show(renderAnswer(conversation, sent, answer));
+    const show = addMessage(isQuestion(message_id) ? "" : content);
+    if (answer && isQuestion(message_id)) show(renderAnswerText(answer.content));
+    else if (answer) show(renderAnswer(conversation, sent, answer));
     else streamAnswer(conversation, sent, show);
   }
 }
