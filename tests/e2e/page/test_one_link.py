@@ -275,6 +275,7 @@ def test_three_people_reach_their_first_decision(
     for member in (bo, cy):
         member.write("What is your name?", member.name)
         member.tap("Join")
+        member.tap("Not now")  # "Notify me" is one tap too, and then the browser asks.
     bo.tap("Tell it about me")
     bo.write("what you are good at", "I love bowling.")
     bo.tap("Send")
