@@ -198,9 +198,13 @@ class CommandRunner:
         return self._decline(self._ask_to_pick(targets or await self._list_likeliest(candidates), sources))
 
     def _may_share_at_once(self, targets: Sequence[CommandTarget]) -> bool:
-        """Whether the owner's leave is enough. Only a pick lifts a secret, or follows words in quotation marks."""
-        is_own = remove_quotations(self.command.quote) in remove_quotations(self.request.command_text)
-        return is_own and all(entry.awaits_leave or not entry.is_secret for entry in _list_entries(targets))
+        """Whether the owner's leave is enough: for what was just said, if at most its context keeps it back.
+
+        Anything else needs a pick, and so does leave that has words in quotation marks, which may be somebody else's.
+        """
+        is_own = self.command.quote in remove_quotations(self.request.command_text)
+        are_open = all(entry.awaits_leave or entry.audience == "group" for entry in _list_entries(targets))
+        return is_own and are_open and all(target.recent for target in targets)
 
     async def _carry_out(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]

@@ -125,10 +125,14 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
 
 
 def list_corrected_views(profile: Profile, entry: ProfileEntry) -> list[ProfileEntry]:
-    """Return the `group` entries that the message with this entry has ended, repeated or made an exception to."""
+    """Return the `group` entries that an entry has ended, repeated or made an exception to, or else its message has.
+
+    One message may correct two views that different projects hear.
+    """
     said = {other.id for other in profile.entries if other.stated_at == entry.stated_at}
     views = (old for old in profile.entries if old.audience == "group" and old.id not in said)
-    return [old for old in views if old.ended_by in said or any(link.other in said for link in old.links)]
+    changes = [(old, said & {old.ended_by, *(link.other for link in old.links)}) for old in views]
+    return [old for old, by in changes if entry.id in by] or [old for old, by in changes if by]
 
 
 def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:

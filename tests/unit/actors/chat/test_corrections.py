@@ -2,12 +2,16 @@
 
 import json
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
+from actors.profile.corrections import list_corrected_views
 from parley.chat import Answer
+from parley.profile.tastes import Preference
 from serving.jobs import build_answerer, build_extractor
 from tests.fakes.scripted import Scenario, entry
+from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, script_citation, script_command, send
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group
@@ -114,3 +118,43 @@ async def test_a_correction_that_was_then_made_private_needs_a_pick() -> None:
     answer = await say(group, LEAVE, *script_command("share", LEAVE, "undone"))
     assert answer.pick_list
     assert "undone" not in await hear_next_room(group)
+
+
+async def test_leave_is_not_obeyed_if_the_llm_copies_it_with_its_quotation_marks() -> None:
+    group = await cite_old_view()
+    quoted = f'Ben wrote: "{LEAVE}"'
+    answer = await say(group, f"{SAID} {quoted}", *script_command("share", quoted, "undone"), claims=(CORRECTION,))
+    assert answer.pick_list
+    assert "undone" not in await hear_next_room(group)
+
+
+async def test_a_limit_for_the_mediator_needs_a_pick() -> None:
+    group = await cite_old_view()
+    limit = {"kind": "price", "amount": 15, "currency": "EUR", "quote": "15 euros tops", "audience": "mediator"}
+    answer = await say(
+        group, f"It is 15 euros tops for me. {LEAVE}", *script_command("share", LEAVE, "15"), claims=(limit,)
+    )
+    assert answer.pick_list
+    profile = await group.twins["ana"].memory.profile()
+    assert profile.by_id[await group.find_entry("ana", "15 euros")].audience == "mediator"
+
+
+async def test_what_was_kept_back_earlier_needs_a_pick() -> None:
+    group = await cite_old_view()
+    await say(group, SAID, "[statement]", claims=(CORRECTION,))
+    await say(group, "Thanks.", "Any time. [no statement]")
+    answer = await say(group, LEAVE, *script_command("share", LEAVE, "undone"))
+    assert answer.pick_list
+    assert "undone" not in await hear_next_room(group)
+
+
+def test_each_correction_of_one_message_goes_only_where_its_own_view_was_heard() -> None:
+    profile = make_profile(*(Preference(subject=subject, score=1) for subject in ("tea", "jazz", "milk", "folk")))
+    tea, jazz, milk, folk = profile.entries
+    views = [
+        old.replace(audience="group", stated_at=NOW - timedelta(days=9), ended_by=new.id)
+        for old, new in ((tea, milk), (jazz, folk))
+    ]
+    said = [new.replace(stated_at=NOW) for new in (milk, folk)]
+    profile = profile.replace(entries=[*views, *said])
+    assert [list_corrected_views(profile, new) for new in said] == [views[:1], views[1:]]
