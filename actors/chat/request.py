@@ -15,6 +15,7 @@ from graph.ontology import Relation
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.iterables import take_within
 from parley.journal import StoredEvent
+from parley.llm.masking import mask_text
 from parley.ports import ChatMessage
 from parley.profile.caching import cache_per_profile
 from parley.profile.claims import list_untrue
@@ -114,7 +115,7 @@ class _View:
         indexes = _index_sources(self.profile)
         earlier = (text for text in self._fold.writing.cite_texts() if text.id != message_id)
         plain = (self.visible.redact(text) for text in earlier if not any(index.find(text) for index in indexes))
-        samples = (words[:_MAX_SAMPLE_CHARS] for words in plain if len(words) >= _MIN_SAMPLE_CHARS)
+        samples = (mask_text(words)[:_MAX_SAMPLE_CHARS] for words in plain if len(words) >= _MIN_SAMPLE_CHARS)
         return take_within(samples, len, _SAMPLES_CHARS)
 
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:

@@ -79,6 +79,14 @@ async def test_only_the_owner_gets_samples_of_their_words_and_none_that_is_priva
     assert "wet dog" not in model.prompts[-1]
 
 
+async def test_a_credential_is_masked_although_a_sample_ends_within_it() -> None:
+    world = make_world(model := ScriptedModel("Hm. [no statement]"))
+    await world.chat("ana", f"{'Paid. ' * 45}Our card is 4111 1111 1111 1111, for now.", session="first")
+    await world.chat("ana", "Draft a note.")
+    assert "Our card" in read_samples(model.prompts[-1])
+    assert "4111" not in read_samples(model.prompts[-1])
+
+
 async def test_a_draft_keeps_its_lines_and_loses_its_citations() -> None:
     world = make_world(ScriptedModel("Here:\n```\nhi all,\n\ni row on sundays [1]. come along\n``` [no statement]"))
     await world.upload("ana", "notes.md", "I row on Sundays.", shared=False)
