@@ -141,7 +141,7 @@ async def _list_questions(
             yield _make_id(room.stream), quote_room(text, room)
 
     for task in overdue:
-        yield _make_id(task.key, task.cited.text), replace(task.cited, text=f"What has become of “{task.label}”?")
+        yield _make_id(task.key), replace(task.cited, text=f"What has become of “{task.label}”?")
 
     for miss in (await load_faithfulness(services, uid))[uid].misses[:1]:
         if miss.id and services.adapters.clock.now() - miss.at < _MAX_MISS_AGE:
@@ -150,6 +150,6 @@ async def _list_questions(
             yield _make_id(miss.id), ToolResult(text, (cited,))
 
 
-def _make_id(*subject: str) -> str:
+def _make_id(subject: str) -> str:
     """Return the ID of the question on a subject. The list of sessions and the page know it by its prefix."""
-    return f"question-{derive_id('question', *subject).hex}"
+    return f"question-{derive_id('question', subject).hex}"

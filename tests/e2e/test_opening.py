@@ -76,6 +76,7 @@ def test_an_overdue_task_stays_in_the_news_after_its_question_is_dismissed(choir
     assert_problem(choir["ana"].http.post(f"/twin/{choir.uid('ana')}/opening/{question.id}"), 404)
 
     choir["ben"].api.take_question(ben, question.id)
+    choir["ana"].api.put_project(choir.id, title="Larks", members=[choir.uid("ana"), ben])
     opening = open_chat(choir)
     assert (opening.question, opening.news[0].label) == (None, "Your task “Book the hall” is overdue.")
     assert choir["ben"].api.list_sessions(ben) == []
