@@ -313,9 +313,7 @@ class AssistantJsonParser:
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file's first MiB has JSON keys for a message's role and its content."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", ".txt", "") else ""
-        is_text = get_suffix(name) == ".txt" and not head.startswith(
-            "{"
-        )  # Google Workspace saves JSON under that name.
+        is_text = get_suffix(name) == ".txt" and not head.startswith("{")  # Google Workspace saves JSON as text.
         return bool(not is_text and _SIGNATURE.search(head) and _CONTENT_KEY.search(head))
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
