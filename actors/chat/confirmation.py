@@ -28,10 +28,7 @@ USE_THE_PAGE = (
     "To open a room, vote or change your profile, use the page."
 )
 USE_THE_FORM = "use the form for limits"
-NOTHING_RECORDED = (
-    "I changed nothing in your profile, but I keep the message for search. "
-    f"If it should rule options out, {USE_THE_FORM}."
-)
+NOTHING_RECORDED = "I have noted nothing new."
 REST_NOT_RECORDED = f"I recorded nothing from the rest of your message. To rule something out, {USE_THE_FORM}."
 PART_NOT_READ = f"I could not read part of your message. If it should rule options out, {USE_THE_FORM}."
 UNCLEAR_AUTHOR = (
@@ -50,6 +47,10 @@ _MAX_NAMED = 3
 
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaces or stands in for, and what it will rule out."""
+    if _are_confidences(recorded, fold.profile):  # Nobody wants these read back to them. The answer cites them.
+        yield "I have noted that, and keep it to myself."
+        return
+
     if not _are_named(recorded.entries, recorded):  # The sentences on who may hear them name each one.
         yield f"I have noted {len(recorded.entries)} things."
     elif recorded.entries:
@@ -91,6 +92,16 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield UNCLEAR_AUTHOR
 
 
+def _are_confidences(recorded: ProfileUpdate, profile: Profile) -> bool:
+    """Return whether a message only added entries that nobody else hears, and that end or rule out nothing."""
+    if recorded.ended or recorded.protected or "unclear_author" in recorded.cautions or not recorded.entries:
+        return False
+    return all(
+        entry.audience == "self" and not (entry.value.is_hard or entry.id in profile.corrected)
+        for entry in recorded.entries
+    )
+
+
 def _are_named(entries: Sequence[ProfileEntry], recorded: ProfileUpdate) -> bool:
     """Return whether the receipt's first sentence names exactly these of its entries, so that "this" is clear."""
     most = 1 if any(entry.is_secret for entry in entries) else _MAX_NAMED
@@ -98,22 +109,11 @@ def _are_named(entries: Sequence[ProfileEntry], recorded: ProfileUpdate) -> bool
 
 
 def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[str]:
-    """Yield sentences that name the new entries which nobody but the twin hears, and say why."""
-    by_cause: dict[str, list[ProfileEntry]] = {}
-    for entry in recorded.entries:
-        if entry.audience != "self" or entry.superseded_at or entry.id in profile.corrected:  # a command has said so
-            continue
-        if entry.private:
-            cause = "it is private"
-        elif "read_with_evidence" in recorded.cautions:
-            cause = "I read it with an earlier answer of mine, which may hold private things"
-        else:
-            cause = "I am not sure that others may hear it"
-        by_cause.setdefault(cause, []).append(entry)
-
-    for cause, entries in by_cause.items():
-        what = "this" if _are_named(entries, recorded) else describe_entries(entries, profile)
-        yield f"I tell nobody {what}, because {cause}."
+    """Yield a sentence that names the new entries which nobody but the twin hears, unless a command has said so."""
+    kept = [entry for entry in recorded.entries if entry.audience == "self" and not entry.superseded_at]
+    if kept := [entry for entry in kept if entry.id not in profile.corrected]:
+        what = "this" if _are_named(kept, recorded) else describe_entries(kept, profile)
+        yield f"I keep {what} to myself."
 
 
 def offer_correction(recorded: ProfileUpdate, profile: Profile) -> Answer:

@@ -58,7 +58,7 @@ class ChatContext:
         ]
         if in_confidence or kept_back == list(extraction.statements):
             return extraction.replace(statements=kept_back)
-        return extraction.replace(statements=kept_back, cautions=extraction.cautions | {"read_with_evidence"})
+        return extraction.replace(statements=kept_back)
 
     def follows_question(self, message: SourceText) -> bool:
         """Return whether the twin has just asked something, so that even a bare "yes" can state a limit."""

@@ -13,7 +13,7 @@ FORGET_IN_GERMAN = ["[command] [translate]", *script_command("forget", FORGET, "
 
 @pytest.mark.parametrize(
     ("message", "words"),
-    [("I am allergic to sesame.", "Allergic to sesame"), ("Der Bus kam spät.", "I changed nothing")],
+    [("I am allergic to sesame.", "Allergic to sesame"), ("Der Bus kam spät.", "I have noted nothing new")],
 )
 async def test_what_was_recorded_stays_out_of_the_reply(message: str, words: str) -> None:
     world = make_world(ScriptedModel("Gut zu wissen. [statement]"))

@@ -101,19 +101,20 @@ async def test_a_statement_beside_a_request_for_advice_keeps_its_audience(output
 
 
 @pytest.mark.parametrize(
-    ("tags", "judged", "cause"),
+    ("tags", "judged"),
     [
-        ("[statement]", {"audience": "group"}, "I read it with an earlier answer of mine"),
-        ("[statement] [standalone]", {"audience": "self", "private": True}, "it is private"),
+        ("[statement]", {"audience": "group"}),
+        ("[statement] [standalone]", {"audience": "self", "private": True}),
     ],
 )
-async def test_a_receipt_says_why_an_entry_is_kept_back(tags: str, judged: dict[str, object], cause: str) -> None:
+async def test_a_receipt_does_not_read_a_confidence_back(tags: str, judged: dict[str, object]) -> None:
     world = await hear_secret("ben", tags)
     claim = {"kind": "fact", "object": "Has a car", "quote": "have a car", "wording": "I have a car."} | judged
     [entry] = await reply(world, "I have a car.", ScriptedModel(json.dumps({"statements": [claim]})))
     answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
     assert entry.audience == "self"
-    assert f"I tell nobody this, because {cause}" in answer.receipts[0].text
+    assert answer.receipts[0].text == "I have noted that, and keep it to myself."
+    assert [recorded.id for recorded in answer.recorded] == [entry.id]
 
 
 async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> None:
@@ -130,7 +131,7 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
     assert count == "I have noted 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
     assert mediator == "Only the mediator may read: “A boat is mine.”"
-    assert nobody.startswith("I tell nobody “Has a loan”")
+    assert nobody == "I keep “Has a loan” to myself."
 
 
 async def test_a_secret_beside_another_entry_is_named_once() -> None:
@@ -151,7 +152,7 @@ async def test_a_secret_is_promised_once() -> None:
     await reply(world, "I have debts. Tell nobody.", ScriptedModel(json.dumps({"statements": [claim]})))
     answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
     assert "I'll keep “Has debts" in answer.full_text
-    assert "I tell nobody" not in answer.full_text
+    assert "to myself" not in answer.full_text
 
 
 async def test_an_answer_from_forgotten_words_is_no_context() -> None:
