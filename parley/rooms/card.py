@@ -194,10 +194,13 @@ def _describe_task(question: RoomQuestion, task: Task, person: str | None) -> _F
 def _join_point(point: Point, facts: Sequence[_Fact]) -> CardLine:
     """Return a point with the values of its facts, which always show, since the words could say otherwise.
 
-    They take the place of a table's cells that hold exactly the same. A label shows unless the point has most of it.
+    They take the place of a table's cells that hold exactly the same, unless two cells do: one says something else.
+    A label shows unless the point has most of it.
     """
     repeated = facts[0].spellings if len(facts) == 1 and point.columns else ()
-    cells = [cell or "-" for cell in point.cells if cell.replace(",", "") not in repeated]
+    cells = [
+        cell or "-" for cell in point.cells if cell.replace(",", "") not in repeated or point.cells.count(cell) > 1
+    ]
     text = f"{point.number} {' · '.join(cells)}".strip()
 
     notes = [fact.value if len(facts) == 1 and fact.is_named_in(text) else fact.describe() for fact in facts]

@@ -41,6 +41,11 @@ def test_a_task_in_a_table_looks_as_on_the_plan(day: str) -> None:
     assert show(resolution).lines[0].heading == "Who · What · By"
 
 
+def test_a_name_in_two_columns_shows_in_both() -> None:
+    table = "| Who | What | Who pays |\n|---|---|---|\n| Ana | Book the flat | Ana |"
+    assert read(show(resolve(table, 1, tasks=[FLAT]))) == ["Ana · Book the flat · Ana — Ana · due Fri 19 Jun"]
+
+
 def test_words_and_facts_that_differ_both_show() -> None:
     resolution = resolve(TABLE.format("Ben", "26 June"), 1, tasks=[FLAT])
     assert read(show(resolution)) == ["Ben · Book the flat · 26 June — Ana · due Fri 19 Jun"]
