@@ -29,11 +29,10 @@ async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
 
     Its caption goes with it, unless somebody else wrote that.
     """
-    files = [(file.name, BytesIO(file.data))]
     upload = await member.call(
         uploads.upload,
         member.uid,
-        files,
+        [(file.name, BytesIO(file.data))],
         None,
         False,
         (),

@@ -18,7 +18,7 @@ from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
 from parley.rooms.outcomes import Question
-from serving.cli.console import build_table, describe_costs, report
+from serving.cli.console import build_table, describe_costs, report, show_aside
 from serving.cli.estimates import ask_for_period, describe_estimates
 
 _MAX_BATCH_FILES = 200
@@ -78,6 +78,7 @@ class FileImport:
         if not files and not self.files:
             raise ValueError("There are no files to import.")
         self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if that is not allowed.
+        show_aside(self.client.get_me().operator_notice)
 
         batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
         reading: _Reading = "running"

@@ -14,6 +14,8 @@ from ingestion.folders import format_path, list_files
 from parley.client import Client, models
 from tests.cli import run_cli
 
+NOTICE = "This server is run by Bo, who could read it."
+
 
 @dataclass
 class FakeServer:
@@ -32,6 +34,7 @@ class FakeServer:
             rights = dict.fromkeys(("owner", "operator", "may_create_projects", "may_invite"), True)
             lists = {name: [] for name in ("plans", "awaiting_admission", "projects", "invitations")}
             known = {"people": [{"uid": "ana", "name": "Ana"}], "page": {"url": "http://parley.test/", "notice": ""}}
+            known |= {"operator_notice": NOTICE}
             return {"person": None, "registered": False, "planner_id": None} | rights | lists | known
         if path == "/upload":
             names = re.findall(r'filename="(.*?)"', body := request.read().decode())
@@ -101,6 +104,13 @@ def fail_path_method(monkeypatch: pytest.MonkeyPatch, method: str, name: str, er
         return original(path, *args, **kwargs)
 
     monkeypatch.setattr(Path, method, fail)
+
+
+def test_it_names_the_operator(server: FakeServer, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_import(write_files(tmp_path, "a.md"), "--json") == 0
+    printed = capsys.readouterr()
+    assert NOTICE in printed.err
+    assert json.loads(printed.out)["files"]
 
 
 def test_hidden_files_are_skipped(server: FakeServer, tmp_path: Path) -> None:
