@@ -41,9 +41,8 @@ def test_a_reply_on_an_open_room_is_read_with_its_question_and_teaches_the_twin(
     choir.read(room)
     client.wait_for_jobs()
     calls = len(llm.calls)
-    opening = open_chat(choir)
+    wait_for(lambda: f"#/rooms/{room}" in [news.fragment for news in open_chat(choir).news], "the room is news")
     question = wait_for_question(choir)
-    assert f"#/rooms/{room}" in [news.fragment for news in opening.news]
     assert "whether “Bach” suits you" in question.text
 
     for _ in range(2):
