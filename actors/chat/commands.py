@@ -202,9 +202,11 @@ class CommandRunner:
 
         Anything else needs a pick, and so does leave that has words in quotation marks, which may be somebody else's.
         """
-        is_own = self.command.quote in remove_quotations(self.request.command_text)
-        are_open = all(entry.awaits_leave or entry.audience == "group" for entry in _list_entries(targets))
-        return is_own and are_open and all(target.recent for target in targets)
+        return (
+            self.command.quote in remove_quotations(self.request.command_text)
+            and all(target.recent for target in targets)
+            and all(entry.awaits_leave or entry.audience == "group" for entry in _list_entries(targets))
+        )
 
     async def _carry_out(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]

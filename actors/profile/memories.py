@@ -169,9 +169,12 @@ def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated
 
 def _project_bearing(stored: StoredEvent[PreferenceStated]) -> NewMemory:
     """Build the memory of what an entry bears on. It has the entry's journal ID, and so is erased with it."""
-    text = stored.event.statement.bears_on
     return NewMemory(
-        **_describe_origin(stored, "preference"), text=text, whose="record", domain=BEARING, extra={"part": 1}
+        **_describe_origin(stored, "preference"),
+        text=stored.event.statement.bears_on,
+        whose="record",
+        domain=BEARING,
+        extra={"part": 1},
     )
 
 
