@@ -1,7 +1,7 @@
 // The interview's last step: how far the twin may go, in each project for which its person has not chosen.
 
 import { get, path } from "../lib/api.js";
-import { fill, h } from "../lib/dom.js";
+import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button } from "../lib/widgets.js";
 import { renderChoice, renderModes } from "../privacy/choice.js";
 
@@ -10,7 +10,7 @@ const NO_PROJECT =
 
 /** @param {Session} me @param {Api.ProjectSummary[]} projects */
 export function renderInterviewEnd(me, projects) {
-  const element = h("section.stack", { "aria-label": "The end of the interview" });
+  const element = h("section.stack.interview-end", { "aria-label": "The end of the interview" });
   /** @param {string} title @param {Child[]} content */
   const show = (title, ...content) => {
     const heading = h("h2", { tabindex: -1, dir: "auto" }, title);
@@ -18,11 +18,12 @@ export function renderInterviewEnd(me, projects) {
     heading.focus({ preventScroll: true });
     element.scrollIntoView({ block: "start" });
   };
+  const goOn = () => (projects.length === 1 ? navigate(path`#/projects/${projects[0].id}`) : showNext());
   /** @returns {Promise<void>} */
   const showNext = async () => {
     for (const project of projects) {
       const { has_chosen } = await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id });
-      if (!has_chosen) return show(`Last step: ${project.title}`, await renderChoice(me, project, "Save", showNext));
+      if (!has_chosen) return show(`Last step: ${project.title}`, await renderChoice(me, project, "Save", goOn));
     }
     show(
       "Your twin is ready",

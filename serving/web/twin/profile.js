@@ -91,7 +91,8 @@ export function renderTeachingOffer(me, project) {
     navigate((await needsConsent(me, project)) ? path`#/sharing/${project}` : path`#/chat/${session_id}`);
   };
   const write = () => {
-    const box = field("What you want, what you are good at, when you are busy", textBox(), "You can paste a bio.");
+    const hint = `You can paste a bio. ${me.operator_notice}`;
+    const box = field("What you want, what you are good at, when you are busy", textBox(), hint);
     const thinking = h("small.thinking", "Your twin is reading…");
     openFormDialog({ title: "Tell your twin", below: card }, tell, box, submitButton("Send"), thinking);
   };

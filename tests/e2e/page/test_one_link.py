@@ -269,7 +269,7 @@ def test_three_people_reach_their_first_decision(
         ada.tap("Send")
     ada.tap("Finish the interview")
     ada.tap("Save")
-    ada.tap("Continue to Our site")
+    ada.tab.expect_text("What you decide becomes your plan")
 
     bo, cy = (Newcomer(name, open_phone(invitation)) for name in ("Bo", "Cy"))
     for member in (bo, cy):
@@ -277,6 +277,7 @@ def test_three_people_reach_their_first_decision(
         member.tap("Join")
         member.tap("Not now")  # "Notify me" is one tap too, and then the browser asks.
     bo.tap("Tell it about me")
+    bo.tab.expect_text("could read all that you write")
     bo.write("what you are good at", "I love bowling.")
     bo.tap("Send")
     bo.tab.expect_text("How should your twin speak for you?")
