@@ -11,7 +11,7 @@ import { actions, checkbox, fold, form, openDialog, quietButton, submitButton, t
  */
 
 export const WHERE = "Where may your twin repeat your views from this?";
-export const LISTENERS = "members, guests and connected programs";
+export const LISTENERS = "members, and the people and apps that they let in,";
 const UNRELEASED =
   "Without a tick, it still counts in your twin’s secret vote. The mediator, the AI that drafts a result, may get your limits and wishes in confidence, without reasons.";
 const HELD_BACK =

@@ -7,7 +7,7 @@ import { button, field, openFormDialog, quietButton, submitButton } from "../lib
 
 const RECONNECT_MS = 2000;
 const NOTICE =
-  "All members and connected programs see it. Your twin learns from it, and may use it anywhere in this project.";
+  "All members see it, and the apps that they let in. Your twin learns from it, and may use it anywhere in this project.";
 const WITHDRAWAL =
   "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.";
 const HIDING =
