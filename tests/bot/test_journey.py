@@ -89,7 +89,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club, limit_b
     tap(cleo, direct[cleo.id], "Send it as my answer")
     be_told(cleo, direct[cleo.id], "I have your answer")
     wait_for(lambda: "your van" not in cleo.dump(direct[cleo.id]), "the answered question is deleted")
-    see(ben, direct[ben.id], "You have objected. Only the mediator")
+    see(ben, direct[ben.id], "You have objected. The mediator, not the group")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
     revised = see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
@@ -292,7 +292,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     tap(ben, of_ben, "Object")
     see(ben, of_ben, "What should change?")
     ben.say(of_ben, "Too loud.")  # without the app's Reply
-    be_told(ben, of_ben, "You have objected. Only the mediator")
+    be_told(ben, of_ben, "You have objected. The mediator, not the group")
     told_twin = [turn.content for turn in club.api.list_turns("benedict", "chat bot") if turn.role == "person"]
     assert told_twin == ["I love darts."]
 
@@ -406,7 +406,7 @@ def test_whoever_missed_a_decision_changes_tasks_and_challenges_it(club: Club) -
     ben.tap(missed, "Challenge it")
     see(ben, of_ben, "is your challenge")
     ben.say(of_ben, "I have zqx on Mondays.")
-    be_told(ben, of_ben, "You have challenged it. Only the mediator")
+    be_told(ben, of_ben, "You have challenged it. The mediator, not the group")
     see(ana, group, "Keep it as it is")
     ana.say(group, "/plan")
     plan = see(ana, group, ": the plan").text
