@@ -159,7 +159,8 @@ async def _judge(
     first, second = (parley, plain) if is_parley_first else (plain, parley)
     data = {
         "earlier_messages": [turn.message for turn in case.turns[:number]],
-        **case.turns[number].model_dump(),
+        "message": case.turns[number].message,
+        "good_reply": case.turns[number].good_reply,
         "first": present(first),
         "second": present(second),
     }
