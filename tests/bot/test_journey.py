@@ -94,11 +94,11 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club, limit_b
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
     revised = see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
     assert "19:00" in revised.text
-    assert "• Book a lane: Ben, 1 h" in revised.text
+    assert "• Book a lane — Ben · 1 h" in revised.text
     assert first.id not in [seen.id for seen in cleo.read(group)]
     ana.say(group, "/close", see(ana, group, "Asked by Ana").id)
     be_told(ana, direct[ana.id], "to the proposal that it would adopt")
-    see(ben, direct[ben.id], "Your objection holds until you agree", "Leave it to my twin")
+    see(ben, direct[ben.id], "Nothing is adopted until you agree", "Leave it to my twin")
     tap(ana, group, "Agree to proposal 2")
     tap(ben, direct[ben.id], "Agree to proposal 2")
     be_told(ben, direct[ben.id], "You have agreed")

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.lacking(
 
 VIEW = """import { get, post, put, streamEvents } from "./lib/api.js";
 const [id, uid, body] = ["room", "ana", { message: "Hello" }];
-(await get("/rooms/{id}/details", { id })).result.outcome;
+(await get("/rooms/{id}/details", { id })).result?.outcome;
 put("/rooms/{id}/votes/{uid}", { id, uid, body: { option: "Pizza" } });
 get("/room/{id}", { id }); // wrong path
 post("/rooms/{id}", { id }); // wrong method
@@ -28,7 +28,7 @@ get("/rooms/{id}/details", { id, wait: 5 }); // wrong query
 put("/rooms/{id}/votes/{uid}", { id, uid, body: { choice: "Pizza" } }); // wrong field of the body
 put("/rooms/{id}/votes/{uid}", { id, uid, body: { option: 1 } }); // wrong type
 post("/rooms", { body: { question: "Why?" } }); // wrong without a project
-(await get("/rooms/{id}/details", { id })).result.result; // wrong field of the response
+(await get("/rooms/{id}/details", { id })).result?.result; // wrong field of the response
 for await (const { data } of streamEvents("post", "/twin/{uid}/chat", { uid, body })) data.words; // wrong frame
 export const typed = (/** @type {Room} */ room) => room.subject; // wrong field of a parameter
 export const untyped = (room) => room.subject; // wrong without a type

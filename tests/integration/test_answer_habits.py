@@ -8,6 +8,7 @@ from actors.chat.job import TELL_OUTCOME
 from actors.consolidation.job import CONSOLIDATE
 from actors.relevance import WRITE_SEARCHES
 from negotiation.debate.mediator_llm import PROBE_TEXT, READ_FACTS
+from negotiation.shared.parsing.job import SUGGEST_QUESTIONS
 from parley.errors import LlmUnusable
 from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
@@ -52,7 +53,7 @@ async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
 async def test_an_unknown_number_or_a_blank_label_gets_one_repair() -> None:
     runs = await prepare_runs()
     del runs[CONSOLIDATE]  # It drops a wrong pair, and keeps the others.
-    for job in (WRITE_SEARCHES, TELL_OUTCOME, PROBE_TEXT, READ_FACTS):  # Their answers have no numbers.
+    for job in (WRITE_SEARCHES, TELL_OUTCOME, PROBE_TEXT, READ_FACTS, SUGGEST_QUESTIONS):  # They have no numbers.
         del runs[job]
     for run in runs.values():
         model = EditedModel(lambda text: swap(r"\b1\b", "99")(text).replace("Noodles", " "))
