@@ -19,13 +19,13 @@ from actors.chat.workspace import (
 )
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
-from parley.description import format_day, join_phrases
+from parley.description import join_phrases
 from parley.errors import RequestError
 from parley.identity import derive_event_id, derive_id, room_address, twin_address
-from parley.plan import Decision, PlanLine
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
+from serving.api.citations import cite_room, list_own_tasks, quote_room
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.planning import InquiryIn, ReportItem, ask_twins
@@ -69,12 +69,12 @@ _VERDICTS = {
 class ChatWorkspace:
     """Lets a twin's chat tools read its person's rooms and inbox, and ask for advice. Implements `Workspace`."""
 
-    def __init__(self, adapters: Adapters, services: Services | None = None) -> None:
+    def __init__(self, adapters: Adapters) -> None:
         self._postgres = adapters.postgres
         self._journal = adapters.journal
         self._clock = adapters.clock
         self._plans = adapters.plans
-        self._services = services or Services(adapters, listens=False)
+        self._services = Services(adapters, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[ToolTarget]:
         """Describe the person's projects, their open tasks and their latest 20 rooms."""
@@ -98,7 +98,7 @@ class ChatWorkspace:
         listed = await load_listed_room(self._journal, state.room_id)
 
         warning = await self._warn_if_ended(listed)
-        record = _cite_room(_write_record(state, warning), listed)
+        record = cite_room(_write_record(state, warning), listed)
         verdicts = await list_own_verdicts(self._services, self._act_as(person), person, view)
         reasons = [_cite_reason(verdict, listed) for verdict in verdicts if verdict.reason]
         judged = view.own.list_verdicts() if state.poll else []
@@ -108,7 +108,7 @@ class ChatWorkspace:
             replace(record, quoted_rooms={state.room_id: view.version}),
             verdicts={option.label: verdict for option, verdict in judged},
             marks={option.label: marks[option.id] for option, _ in judged if option.id in marks},
-            words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state, person))],
+            words=[*reasons[:_MAX_REASONS], *(cite_room(text, listed) for text in _list_words(state, person))],
             verdict=f"{_RESPONSES[own.response]} {_VERDICTS[own.twin]}" if own else "",
             against=own.evidence if own else (),
         )
@@ -126,7 +126,7 @@ class ChatWorkspace:
         rooms = await self._list_current(person)
         for room in rooms:
             if room.summary.status == "open":
-                results.append(_cite_room(_describe_open_room(room, person, timezone), room))
+                results.append(cite_room(_describe_open_room(room, person, timezone), room))
 
         inbox = await load_inbox(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         still_open = {room.asked.room for room in rooms if room.summary.status == "open"}
@@ -144,28 +144,7 @@ class ChatWorkspace:
 
     async def list_tasks(self, person: str) -> Sequence[OwnTask]:
         """List the open tasks that the person has or could take, by date, then their done ones, the latest first."""
-        today = self._clock.now().astimezone(ZoneInfo(await self._load_timezone(person))).date()
-        tasks: list[tuple[PlanLine, OwnTask]] = []
-        for project, title in (await self.name_projects(person)).items():
-            for decision in (await self._plans.load(project)).decisions:
-                for line in decision.lines:
-                    is_own = line.owner == person and line.state != "ended"
-                    is_free = line.state == "holds" and (line.is_offered or not line.owner)
-                    if line.task and (is_own or is_free):
-                        cited = _cite_task(line.task.label, line, decision, title, today)
-                        task = OwnTask(
-                            project,
-                            line.id,
-                            line.task.label,
-                            line.state == "done",
-                            cited,
-                            not is_own,
-                            line.is_overdue(today),
-                        )
-                        tasks.append((line, task))
-
-        tasks.sort(key=lambda pair: _rank_task(pair[0]))
-        return [task for _, task in tasks]
+        return await list_own_tasks(self._services.adapters, person)
 
     async def mark_task(self, person: str, task: OwnTask, **change: bool | date) -> None:
         """Change one of `is_done`, `is_mine` and `due`. Raises RequestError (403, 404, 409, 422)."""
@@ -405,29 +384,6 @@ def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
     return f"Open: “{room.title}”"
 
 
-def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, today: date) -> ToolResult:
-    """Describe a task, as in "“Hosting” in “Club”, due Friday 15 January 2027, overdue", and cite its room."""
-    details = [f"“{label}” in “{project}”", f"due {format_day(line.due)}" if line.due else "without a date"]
-    if line.is_overdue(today):
-        details.append("overdue")
-    if line.is_offered:
-        details.append("only offered")
-    if not decision.is_firm:
-        details.append("not firmly decided")
-
-    room = f"Room: {decision.title}" if decision.has_room else decision.title
-    cited = Evidence(
-        id=decision.evidence_id, source="result", quote=room, whose="record", valid_from=decision.decided_at
-    )
-    link = PageLink(label=decision.title, fragment=f"#/rooms/{line.room_id}") if decision.has_room else None
-    return ToolResult(", ".join(details), (cited,), link)
-
-
-def _rank_task(line: PlanLine) -> tuple[bool, float]:
-    """Return a sort key: open tasks by their date, and then those that are done, the latest first."""
-    return (True, -line.left_at.timestamp()) if line.left_at else (False, (line.due or date.max).toordinal())
-
-
 def _write_record(state: RoomState, warning: str) -> str:
     """Write a room's question, status and record, after any `warning` that it no longer holds."""
     record = state.record
@@ -449,7 +405,7 @@ def _cite_reason(verdict: OwnVerdict, room: ListedRoom) -> ToolResult:
     """Say how the twin rated an option and why, whatever its person has voted since."""
     rating = "no rating" if verdict.rating is None else f"{verdict.rating:.2g} of 5"
     text = f"As your twin, I gave “{verdict.label}” {rating}. {verdict.reason}"
-    return _cite_room(text, room, *(reason.evidence for reason in (*verdict.limits, *verdict.evidence)))
+    return cite_room(text, room, *(reason.evidence for reason in (*verdict.limits, *verdict.evidence)))
 
 
 def _list_words(state: RoomState, person: str) -> Iterator[str]:
@@ -494,22 +450,4 @@ def _describe_target(room: ListedRoom, timezone: str) -> ToolTarget:
         "options": list(room.summary.options),
         "status": room.summary.status,
     }
-    return ToolTarget(fields, _cite_room("", room))
-
-
-def quote_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
-    """Cite a room for a text that may repeat its words, so that a withdrawal there hides the answer."""
-    return replace(_cite_room(text, room, *more), quoted_rooms={room.asked.room: room.summary.version})
-
-
-def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
-    """Build a tool's result from a text about a room, with a link and a citation.
-
-    It cites the latest result, or else the opening, so that erasing or redacting the room erases the answer.
-    """
-    question = room.asked.text
-    evidence = Evidence(
-        id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
-    )
-    link = PageLink(label=room.title, fragment=f"#/rooms/{room.asked.room}")
-    return ToolResult(text, (evidence, *more), link)
+    return ToolTarget(fields, cite_room("", room))

@@ -24,8 +24,8 @@ from parley.llm.traffic import describe_trouble
 from parley.settings import Settings
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
-from parley.text.words import split_words
 from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
+from serving.jobs import guess_language
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages
@@ -163,13 +163,11 @@ async def _check_search_model(settings: Settings, postgres: Postgres) -> DoctorF
 
     Texts whose language is unclear, such as "ok", do not count. Raises SyncError.
     """
-    # A server's API imports this module, and needs neither.
-    from memory.retrieval.postgres_index import PostgresIndex
-    from offline.text.detect import detect_language
+    from memory.retrieval.postgres_index import PostgresIndex  # A server's API imports this module, and needs no index.
 
     model = settings.embedding.model
     texts = await PostgresIndex(postgres).sample_texts(_SAMPLED_TEXTS)
-    languages = [language for text in texts if (language := detect_language(split_words(text)))]
+    languages = [language for text in texts if (language := guess_language(text))]
     if model != ENGLISH_ENCODER.name or 2 * languages.count("en") >= len(languages):
         return DoctorFinding("ok", "search model", model)
 

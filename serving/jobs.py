@@ -17,6 +17,7 @@ from parley.ports import ChatModel, Embedder
 from parley.profile.extraction import PreferenceExtractor
 from parley.rooms.debate import Thresholds
 from parley.settings.groups import EVIDENCE_TOKENS, RoomSettings
+from parley.text.words import split_words
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
@@ -56,6 +57,13 @@ def parse_by_rules(request: ParseRequest) -> ParsedQuestion:
     from offline.questions.parser import parse_question
 
     return parse_question(request)
+
+
+def guess_language(text: str) -> str:
+    """Return a text's language without an LLM: a code such as "en", "other", or "" if it is unclear."""
+    from offline.text.detect import detect_language
+
+    return detect_language(split_words(text))
 
 
 def build_answerer(

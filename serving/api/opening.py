@@ -23,12 +23,12 @@ from parley.identity import derive_id, make_chat_key, new_transaction, twin_addr
 from parley.people import Person
 from parley.records import Evidence
 from serving.api.chat import ChatIn, ChatThread, ToolIn, store_message
+from serving.api.citations import list_own_tasks, quote_room
 from serving.api.operation import operation, route
 from serving.api.profiles import load_faithfulness
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.chat_workspace import ChatWorkspace, quote_room
 from serving.notifications.content import describe_notification
 from serving.room_index import load_listed_rooms, query_rooms
 from serving.services import Services
@@ -99,7 +99,7 @@ async def take_question(services: Services, access: Access, uid: Uid, id: Uid) -
 
 async def _list_overdue(services: Services, uid: str) -> list[OwnTask]:
     """List the person's overdue tasks, the oldest first."""
-    tasks = await ChatWorkspace(services.adapters, services).list_tasks(uid)
+    tasks = await list_own_tasks(services.adapters, uid)
     return [task for task in tasks if task.is_overdue and not task.is_free]
 
 
