@@ -25,7 +25,6 @@ from parley.identity import derive_event_id, derive_id, room_address, twin_addre
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
-from serving.api.citations import cite_room, list_own_tasks, quote_room
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.planning import InquiryIn, ReportItem, ask_twins
@@ -37,6 +36,7 @@ from serving.api.recommendations import ChoiceIn, Recommendation, Recommendation
 from serving.api.rooms import view_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
+from serving.chat_citations import cite_room, list_own_tasks, quote_room
 from serving.composition import Adapters
 from serving.notifications.content import describe_wait
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
@@ -144,7 +144,8 @@ class ChatWorkspace:
 
     async def list_tasks(self, person: str) -> Sequence[OwnTask]:
         """List the open tasks that the person has or could take, by date, then their done ones, the latest first."""
-        return await list_own_tasks(self._services.adapters, person)
+        today = self._clock.now().astimezone(ZoneInfo(await self._load_timezone(person))).date()
+        return await list_own_tasks(self._plans, person, await self.name_projects(person), today)
 
     async def mark_task(self, person: str, task: OwnTask, **change: bool | date) -> None:
         """Change one of `is_done`, `is_mine` and `due`. Raises RequestError (403, 404, 409, 422)."""

@@ -7,6 +7,7 @@ its ID. So a reply has its context, it is erased with what it cites, and it is n
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
@@ -23,12 +24,12 @@ from parley.identity import derive_id, make_chat_key, new_transaction, twin_addr
 from parley.people import Person
 from parley.records import Evidence
 from serving.api.chat import ChatIn, ChatThread, ToolIn, store_message
-from serving.api.citations import list_own_tasks, quote_room
 from serving.api.operation import operation, route
 from serving.api.profiles import load_faithfulness
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
+from serving.chat_citations import list_own_tasks, quote_room
 from serving.notifications.content import describe_notification
 from serving.room_index import load_listed_rooms, query_rooms
 from serving.services import Services
@@ -99,7 +100,10 @@ async def take_question(services: Services, access: Access, uid: Uid, id: Uid) -
 
 async def _list_overdue(services: Services, uid: str) -> list[OwnTask]:
     """List the person's overdue tasks, the oldest first."""
-    tasks = await list_own_tasks(services.adapters, uid)
+    adapters = services.adapters
+    zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
+    projects = {project.id: project.title for project in await adapters.registry.list_person_projects(uid)}
+    tasks = await list_own_tasks(adapters.plans, uid, projects, adapters.clock.now().astimezone(zone).date())
     return [task for task in tasks if task.is_overdue and not task.is_free]
 
 

@@ -1,15 +1,15 @@
 """Rooms and tasks as a twin's chat cites them, so that erasing one also erases the answers that mention it."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import OwnTask, ToolResult
 from parley.chat import PageLink
 from parley.description import format_day
 from parley.plan import Decision, PlanLine
 from parley.records import Evidence
-from serving.composition import Adapters
+from serving.plan_store import PlanStore
 from serving.room_index import ListedRoom
 
 
@@ -31,23 +31,25 @@ def cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     return ToolResult(text, (evidence, *more), link)
 
 
-async def list_own_tasks(adapters: Adapters, person: str) -> list[OwnTask]:
-    """List the open tasks that a person has or could take, by date, then their done ones, the latest first."""
-    zone = ZoneInfo((await adapters.registry.get_person(person)).timezone)
-    today = adapters.clock.now().astimezone(zone).date()
+async def list_own_tasks(plans: PlanStore, person: str, projects: Mapping[str, str], today: date) -> list[OwnTask]:
+    """List the open tasks that a person has or could take, by date, then their done ones, the latest first.
+
+    Args:
+        projects: The titles of their projects, by ID.
+    """
     tasks: list[tuple[PlanLine, OwnTask]] = []
-    for project in await adapters.registry.list_person_projects(person):
-        for decision in (await adapters.plans.load(project.id)).decisions:
+    for project, title in projects.items():
+        for decision in (await plans.load(project)).decisions:
             for line in decision.lines:
                 is_own = line.owner == person and line.state != "ended"
                 is_free = line.state == "holds" and (line.is_offered or not line.owner)
                 if line.task and (is_own or is_free):
                     task = OwnTask(
-                        project=project.id,
+                        project=project,
                         line=line.id,
                         label=line.task.label,
                         is_done=line.state == "done",
-                        cited=_cite_task(line.task.label, line, decision, project.title, today),
+                        cited=_cite_task(line.task.label, line, decision, title, today),
                         is_free=not is_own,
                         is_overdue=line.is_overdue(today),
                     )
