@@ -56,8 +56,6 @@ class ChatContext:
             found.replace(statement=_hold_back(found.statement, is_correction=is_correction))
             for found in extraction.statements
         ]
-        if in_confidence or kept_back == list(extraction.statements):
-            return extraction.replace(statements=kept_back)
         return extraction.replace(statements=kept_back)
 
     def follows_question(self, message: SourceText) -> bool:
