@@ -548,6 +548,25 @@ def hosting(memory_mb: Annotated[int, Option(min=500, help="The host's limit for
 
 
 @register
+def crowd(
+    debates: Annotated[int, Option(min=2, help="Debates at once, each in a team of its own.")] = 70,
+    members: Annotated[int, Option(min=2, help="Twins in each team.")] = 10,
+    entries: Annotated[int, Option(min=2, help="Entries of each twin.")] = 10,
+    call_s: Annotated[float, Option(min=0, help="Seconds that each LLM call takes.")] = 1,
+    state: Annotated[Path | None, Option(resolve_path=True, help="Keep the twins here for the next run.")] = None,
+    baseline: Baseline = None,
+) -> Benchmark:
+    """Time many debates at once with a scripted LLM, and the entries that somebody saves meanwhile.
+
+    --baseline takes 0.6.0 or later.
+    """
+    from evals.cluster.crowd import run
+
+    sizes = {"debates": debates, "members": members, "entries": entries, "call_s": call_s}
+    return Benchmark(run, options=sizes | {"state": state, "baseline": baseline})
+
+
+@register
 def cluster(
     debates: Annotated[int, Option(min=2, help="Debates at once, each in a team of its own.")] = 200,
     members: Annotated[int, Option(min=2, help="Twins in each team.")] = 10,

@@ -4,16 +4,13 @@ The stores are the embedded ones, which both nodes reach through the state folde
 """
 
 import re
-import shutil
-import subprocess
 import time
 from collections import Counter
 from collections.abc import Callable, Generator, Mapping
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import Any, TextIO, override
+from typing import TextIO
 
 import httpx
 import numpy as np
@@ -21,14 +18,13 @@ import psycopg
 from pydantic import TypeAdapter
 
 from evals.bench import Bench, print_progress
+from evals.cluster.crowd import SETTINGS, SlowEndpoint, copy_twins, write_during
 from evals.cluster.losses import count_losses
 from evals.cluster.meter import TWIN_HOSTS, Meter
 from evals.cluster.nodes import TOKEN, Nodes, running_nodes
-from evals.cluster.teams import PATIENCE_S, Team, build_twins, list_teams
-from evals.local_endpoint import EndpointResponse
+from evals.cluster.teams import PATIENCE_S, Team, list_teams
 from evals.negotiation.scoring import Families, Result
-from evals.reliability.script import DebateEndpoint
-from evals.temporary_server import TemporaryServer, build_environment, temporary_server
+from evals.temporary_server import TemporaryServer, build_environment
 from parley.client import Client
 from parley.events.room import RoomEvent
 from parley.identity import room_address
@@ -36,63 +32,26 @@ from parley.settings import REPOSITORY
 from parley.system.processes import kill_session, list_process_tree, read_command_line
 from scenarios.reporting import Figures, Progress, print_table
 
-_SETTINGS = {
+_SETTINGS = SETTINGS | {
     "RAY__ROOM_HOSTS": "2",  # one on each node, so that the killed one has rooms
     "ROOM__ANSWER_S": "60",  # as in ray_cluster.yaml
-    "MODEL__SERVER_TOKENS_PER_DAY": "1000000000",  # 200 debates exceed the default
-    "INGESTION__VALUES_DELAY_S": "86400",  # Like the two schedules, it would mix other work into the debates' cost.
-    "INGESTION__PLAN_WATCH": "0 0 1 1 *",
-    "STORES__RECONCILE": "0 0 1 1 *",
 }
 _SAMPLE_S = 2
-_ENTRY_S = 2
 _EVENTS = TypeAdapter(list[RoomEvent])
-
-
-class _SlowEndpoint(DebateEndpoint):
-    """Takes `call_s` seconds for each call, however many come at once."""
-
-    request_queue_size = 1024
-    call_s = 0.0
-
-    @override
-    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
-        response = super().respond(request)
-        time.sleep(self.call_s)
-        return response
 
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Return the figures by their subject."""
     options = bench.options
     teams = list_teams(options["debates"] + 2, options["members"])
-    with _SlowEndpoint(bench.seed) as llm, TemporaryDirectory() as folder:
-        Path(folder).chmod(0o711)  # Under root, Postgres runs as another user.
-        kept = options["state"] or Path(folder)
-        seeded = kept / "{debates}x{members}x{entries}".format_map(options)
-        if not seeded.exists():
-            _seed(seeded, llm, teams, options["entries"], progress)
-        state = kept / "latest"
-        shutil.rmtree(state, ignore_errors=True)
-        subprocess.run(["cp", "-a", seeded, state], check=True)  # `copytree` would not keep the owners
-
+    with SlowEndpoint(bench.seed) as llm, copy_twins(options["state"], llm, teams, options["entries"]) as state:
         llm.call_s = options["call_s"]
         with _running_cluster(llm, state) as (server, nodes):
             return _Trial(server, nodes, llm, teams, progress).measure(), {}
 
 
-def _seed(state: Path, llm: _SlowEndpoint, teams: list[Team], entries: int, progress: Progress) -> None:
-    """Build the twins in a single process, which is quicker. The state folder exists only once they are complete."""
-    partial = state.with_suffix(".partial")
-    shutil.rmtree(partial, ignore_errors=True)
-    settings = _SETTINGS | {"RAY__ADDRESS": "none"}
-    with temporary_server(settings, endpoint=llm.environment, kept_state=partial) as server:
-        build_twins(server, teams, entries, progress)
-    partial.rename(state)
-
-
 @contextmanager
-def _running_cluster(llm: _SlowEndpoint, state: Path) -> Generator[tuple[TemporaryServer, Nodes]]:
+def _running_cluster(llm: SlowEndpoint, state: Path) -> Generator[tuple[TemporaryServer, Nodes]]:
     """Run two nodes, and a server on them."""
     environment = build_environment(state, _SETTINGS, endpoint=llm.environment) | TOKEN
     environment |= {"PYTHONPATH": str(REPOSITORY), "RAY_health_check_period_ms": "1000"}  # as in ray_cluster.yaml
@@ -115,7 +74,7 @@ class _Trial:
     """
 
     def __init__(
-        self, server: TemporaryServer, nodes: Nodes, llm: _SlowEndpoint, teams: list[Team], progress: Progress
+        self, server: TemporaryServer, nodes: Nodes, llm: SlowEndpoint, teams: list[Team], progress: Progress
     ) -> None:
         self._server = server
         self._api = server.api
@@ -125,6 +84,7 @@ class _Trial:
         self._conninfo = server.conninfo
         self._first, *self._teams, self._last = teams
         self._peak_mb: dict[str, float] = {}
+        self._saving_s: list[float] = []
 
     def measure(self) -> Families:
         """Take all measurements in turn."""
@@ -154,7 +114,8 @@ class _Trial:
                 "to a proposal, P95 s": round(np.percentile(times, 95)) if times else None,
                 "LLM calls of each": self._llm.counts["calls"] / count,
                 "tokens of each": round(self._llm.counts["tokens"] / count),
-                "to save an entry meanwhile, mean s": seconds / max(1, len(self._first.added)) - _ENTRY_S,
+                "to save an entry meanwhile, mean s": np.mean(self._saving_s).item(),
+                "to save an entry meanwhile, worst s": max(self._saving_s),
                 "cores that other programs used": meter.measure_strangers_s() / seconds,
             },
             "CPU of a debate, s": cpu_s | {"all": sum(meter.cpu_s.values()) / count},
@@ -196,16 +157,11 @@ class _Trial:
             def have_ended() -> bool:
                 return all(debate.done() for debate in debates)
 
-            def add_entries() -> None:
-                while wait(debates, timeout=_ENTRY_S).not_done:
-                    self._first.add_entry(self._api)
-
-            writer = threads.submit(add_entries)
+            writer = threads.submit(write_during, debates, self._first, self._api)
             self._watch(meter, lambda: self._llm.counts["calls"] >= kill_after_calls or have_ended())
             kill = self._kill_worker(meter)
             self._watch(meter, have_ended)
-            for task in (*debates, writer):
-                task.result()
+            self._saving_s = writer.result()
 
         self._server.wait_for_jobs(PATIENCE_S)
         meter.sample()
