@@ -27,6 +27,7 @@ from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory
 from serving.jobs import build_parser
 from serving.project_context import ProjectContextService
+from serving.room_views import SharedRoomViews
 from serving.workers.hosts import Hosts
 
 _CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud
@@ -41,6 +42,7 @@ class Services:
 
     Attributes:
         rooms: The only way to open, change or read a room.
+        room_views: Shares one read of a room among its open pages.
         hosts: The actors that run rooms and background work.
         directory: Routes calls to each person's twin.
         stores: Mem0, the graph and the embedder.
@@ -69,6 +71,7 @@ class Services:
 
         self.learner = ChoiceLearner(adapters.journal, adapters.clock, self.next_event_time)
         self.rooms = Rooms(adapters.journal, adapters.clock, start=self._start_room, learner=self.learner)
+        self.room_views = SharedRoomViews(self.rooms, adapters.journal)
 
         self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # The other half is for ordinary requests.
         self.limiter = RateLimiter(self.settings.serve.rate_limit_scale, Quotas(adapters.streams))

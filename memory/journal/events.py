@@ -247,6 +247,10 @@ class PostgresJournal:
         """Return the version of the stream's last event, or 0 if it has none."""
         return await self._postgres.fetch_value("stream_head", address=stream) or 0
 
+    async def read_stamp(self, stream: str) -> str:
+        """Return a text that changes whenever an event of the stream is appended, redacted or deleted."""
+        return await self._postgres.fetch_value("stream_stamp", stream=stream)
+
     async def count_sources(self, stream: str) -> tuple[int, int]:
         """Return the number of imported files, and of chat turns, in a stream such as "twin/ana"."""
         rows = await self._postgres.fetch_all("stream_totals", address=stream)

@@ -91,6 +91,9 @@ SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_pla
 SELECT coalesce(jsonb_object_agg(id, xmin::text), '{}')
 FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
 
+-- name: stream_stamp
+SELECT concat(count(*), ':', sum(xmin::text::bigint)) FROM event WHERE stream = %(stream)s;
+
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
 SELECT stream FROM (

@@ -578,8 +578,9 @@ async def _follow_events(room: str, after: int, reader: Reader, services: Servic
     async for _ in services.notifier.watch(address):
         if seen and await journal.head(address) == seen:
             continue
-        view = await services.rooms.find(room, reader, with_past=True)
-        if view is None:
+        try:
+            view = (await services.room_views.load(room, with_past=True)).show_to(reader)
+        except RequestError:
             return
 
         for name, frame in view.list_frames(after):
@@ -628,7 +629,7 @@ async def load_room(
         person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
         with_past: Also load superseded counts in full, to show the room as it was.
     """
-    view = await services.rooms.view(id, with_past=with_past)
+    view = await services.room_views.load(id, with_past=with_past)
     if is_sealed_from(view, access):
         raise RequestError(SEALED, 403, f"Read its status: GET /rooms/{id}.")
     return view.show_to(await identify_reader(view.config, access, person))
