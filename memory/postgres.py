@@ -23,11 +23,12 @@ from memory.jobs import NewJob, enqueue, migrate_queue
 from memory.stored_format import BASELINE, FOLDED, describe_too_old
 from parley.errors import BookingConflict, ClosingConflict, PlanConflict, RequestError, SyncError
 from parley.identity import new_transaction
+from parley.llm.cause import is_interactive
 from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.system.processes import ServerFailed
 
 _PACKAGE = Path(__file__).parent
-POOL_SIZE = 6  # connections of one process
+POOL_SIZE = 6  # connections of one process for requests, and as many for other work
 MIGRATIONS = _PACKAGE / "migrations"
 _MIGRATION_LOCK = 7_021_977  # any number, the same in every process
 _SHUTDOWN_STATES = {"57P01", "57P02", "57P03"}  # shutting down, crashed or starting
@@ -106,9 +107,11 @@ class AdvisoryLock:
 class Postgres:
     """A connection pool that reconnects and retries. It is bound to the event loop that opened it.
 
+    Requests have connections and batches of their own, so that they never queue behind debates or imports.
+
     Args:
         source: A conninfo, or a function that starts the embedded server and returns one.
-        connections: The maximum size of the pool.
+        connections: The most connections for requests, and for all other work.
         deadline_s: How long an operation keeps retrying while the server is unavailable.
     """
 
@@ -118,9 +121,9 @@ class Postgres:
         self._monitor = LivenessMonitor(lambda: ping(self._conninfo))
         self._connections = connections
         self._deadline_s = deadline_s
-        self._pool: AsyncConnectionPool[Connection] | None = None
+        self._pools: dict[bool, AsyncConnectionPool[Connection]] = {}  # by `is_interactive`, like the batchers
         self._connect_lock = asyncio.Lock()
-        self._batchers: dict[str, Batcher[dict[str, object], list[tuple[Any, ...]]]] = {}
+        self._batchers: dict[tuple[str, bool], Batcher[dict[str, object], list[tuple[Any, ...]]]] = {}
 
     async def open(self) -> "Postgres":
         """Connect, starting the embedded server if necessary, apply migrations and return self."""
@@ -129,10 +132,8 @@ class Postgres:
 
     async def close(self) -> None:
         """Close all pooled connections."""
-        pool = self._pool
-        self._pool = None
-        if pool is not None:
-            await pool.close()
+        while self._pools:
+            await self._pools.popitem()[1].close()
 
     async def __aenter__(self) -> "Postgres":
         return await self.open()
@@ -166,7 +167,7 @@ class Postgres:
 
     async def _run_monitored[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Await `work` for as long as Postgres responds. Otherwise drop the pool, and raise a retryable SyncError."""
-        pool = self._pool
+        pool = self._pools.get(is_interactive())
         try:
             return await self._monitor.run(work)
         except PeerUnresponsive as cause:
@@ -241,9 +242,10 @@ class Postgres:
         The statement gets each parameter as an array with one element per call. Its first column must be the number of
         the call, from 1, as `unnest(...) WITH ORDINALITY` gives it. That column is not returned.
         """
-        if name not in self._batchers:
-            self._batchers[name] = Batcher(partial(self._fetch_batch, name))
-        return await self._batchers[name](parameters)
+        key = (name, is_interactive())
+        if key not in self._batchers:
+            self._batchers[key] = Batcher(partial(self._fetch_batch, name))
+        return await self._batchers[key](parameters)
 
     async def _fetch_batch(
         self, name: str, calls: Sequence[dict[str, object]]
@@ -316,14 +318,14 @@ class Postgres:
         return connection
 
     async def _ensure_pool(self, deadline: float) -> "AsyncConnectionPool[Connection]":
-        """Return the pool, opening one if necessary, with retries until the monotonic time `deadline`.
+        """Return the current task's pool, opening one if necessary, with retries until the monotonic time `deadline`.
 
         Raises SyncError if Postgres stays unreachable or refuses the login.
         """
         async with self._connect_lock:
-            while self._pool is None:
+            while is_interactive() not in self._pools:
                 try:
-                    self._pool = await self._open_pool(await self._find_server())
+                    self._pools[is_interactive()] = await self._open_pool(await self._find_server())
                 except ServerFailed as cause:
                     raise SyncError(str(cause), retryable=True) from cause
                 except psycopg.OperationalError as cause:
@@ -334,7 +336,7 @@ class Postgres:
                         )
                         raise SyncError(message, retryable=not refused) from cause
                     await asyncio.sleep(0.2)
-            return self._pool
+            return self._pools[is_interactive()]
 
     async def _find_server(self) -> str:
         """Return and remember the server's conninfo, starting the embedded server if necessary."""
@@ -364,8 +366,7 @@ class Postgres:
 
     async def _discard_pool(self, pool: "AsyncConnectionPool[Connection]") -> None:
         """Close a broken pool at once, so that the next operation opens a new one."""
-        if self._pool is pool:
-            self._pool = None
+        self._pools = {key: other for key, other in self._pools.items() if other is not pool}
         await pool.close(timeout=0)
 
 

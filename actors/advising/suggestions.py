@@ -17,7 +17,7 @@ from parley.profile.agenda import check_interval
 from parley.records import Value
 from parley.rooms.recommendations import Suggestions
 from parley.schedule import Interval, Period, span_days
-from parley.system.concurrency import run_scoring
+from parley.system.scoring import run_scoring
 
 _MAX_IDEAS = 3
 _MAX_PROPOSAL_CHARS = 1_500

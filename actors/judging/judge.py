@@ -29,7 +29,7 @@ from parley.records import Evidence
 from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
-from parley.system.concurrency import run_scoring
+from parley.system.scoring import run_scoring
 
 
 def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:

@@ -37,7 +37,7 @@ from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Draft, Verdict
 from parley.schedule import Interval, span_days
-from parley.system.concurrency import run_scoring
+from parley.system.scoring import run_scoring
 
 BATCH_SIZE = 32
 """Options per call. Each call repeats the evidence and the debate."""

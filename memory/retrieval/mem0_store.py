@@ -28,9 +28,10 @@ from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
-from memory.retrieval.vector_collection import PgVector, VectorCollection
+from memory.retrieval.vector_collection import CONNECTIONS, PgVector, VectorCollection
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
+from parley.llm.cause import is_interactive
 from parley.ports import NO_EVENT, Clock, Embedder, MemoryHit, NewMemory
 from parley.records import Memory
 from parley.settings import configure_vendors
@@ -42,6 +43,7 @@ _ORIGINAL_TEXT = "original_text"
 _MEM0_KEYS = {"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at", "text_lemmatized"}
 
 _THREADS = ThreadPoolExecutor(16, "mem0")  # If Postgres hangs, asyncio's default threads stay free.
+_OTHER_THREADS = ThreadPoolExecutor(CONNECTIONS - 2, "mem0")  # Debates and imports leave two connections to requests.
 _VECTORS = ContextVar[Mapping[str, list[float]]]("vectors")
 """The vectors that the current call of Mem0 will ask for, by text. They are computed beforehand, in one batch."""
 
@@ -257,7 +259,8 @@ class Mem0Store:
 
 async def _run_blocking[T](operation: Callable[[], T]) -> T:
     """Run an operation in one of Mem0's own threads, with a copy of the caller's context variables."""
-    return await asyncio.get_running_loop().run_in_executor(_THREADS, copy_context().run, operation)
+    threads = _THREADS if is_interactive() else _OTHER_THREADS
+    return await asyncio.get_running_loop().run_in_executor(threads, copy_context().run, operation)
 
 
 def build_metadata(memory: NewMemory) -> dict[str, Any]:

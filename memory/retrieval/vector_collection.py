@@ -22,7 +22,7 @@ from parley.ports import MemoryHit
 from parley.system.processes import ServerFailed
 
 _SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process
-_CONNECTIONS = 4
+CONNECTIONS = 6
 _RETRY_DELAY_S = 0.1
 
 # Of unit vectors, the inner product is the cosine. A payload is compressed, so only those of the nearest rows are read.
@@ -169,7 +169,7 @@ class VectorCollection:
                 self._pool = ConnectionPool(
                     self._source,  # Mem0 hides some lost connections from `run`, so the pool restarts the server too
                     min_size=1,
-                    max_size=_CONNECTIONS,
+                    max_size=CONNECTIONS,
                     open=True,
                     timeout=self._deadline_s,
                     configure=_configure_connection,

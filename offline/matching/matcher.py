@@ -37,7 +37,7 @@ from parley.profile.work import Skill
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
 from parley.schedule import expand
-from parley.system.concurrency import run_scoring
+from parley.system.scoring import run_scoring
 from parley.text.quotation import quote_text
 from parley.text.words import collect_stems, measure_overlap, split_words, stem
 

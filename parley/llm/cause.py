@@ -67,6 +67,11 @@ def current_cause() -> Cause:
     return _CAUSE.get(Cause())
 
 
+def is_interactive() -> bool:
+    """Return whether somebody waits for the current task to answer their request."""
+    return current_cause().priority is Priority.INTERACTIVE
+
+
 def bind_cause(cause: Cause) -> AbstractContextManager[None]:
     """Attribute the LLM calls inside the block to `cause`, including those of tasks that it starts."""
     return bind_variable(_CAUSE, cause)

@@ -1,4 +1,4 @@
-"""Asyncio helpers: calls that may hang, shared and batched calls, a worker thread, backoff and a circuit breaker.
+"""Asyncio helpers: calls that may hang, shared and batched calls, backoff and a circuit breaker.
 
 A call that has waited for a while pings its peer, to tell a hang from slow work. Work therefore needs no timeout of its
 own, while a peer that hangs is given up within seconds.
@@ -8,9 +8,8 @@ import asyncio
 import random
 import time
 from collections.abc import Awaitable, Callable, Coroutine, Generator, Hashable, Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
-from contextvars import ContextVar, copy_context
+from contextvars import ContextVar
 from dataclasses import dataclass
 from math import ceil
 from typing import Any
@@ -22,10 +21,6 @@ _RECHECK_S = 0.5
 
 BATCH_SIZE = 128
 _LINGER_S = 0.02
-
-_SCORING_THREAD = ThreadPoolExecutor(1, "scoring")
-scores_inline = ContextVar("scores_inline", default=False)
-"""Set it where no request waits for the event loop, as in a study."""
 
 
 class PeerUnresponsive(Exception):
@@ -245,14 +240,6 @@ async def finish_all[T](work: Iterable[Awaitable[T]]) -> list[T]:
             raise result
         results.append(result)
     return results
-
-
-async def run_scoring[*A, T](work: Callable[[*A], T], *args: *A) -> T:
-    """Run CPU-bound scoring in one shared thread, so that many rooms cannot starve a chat."""
-    if scores_inline.get():
-        return work(*args)
-    context = copy_context()
-    return await asyncio.get_running_loop().run_in_executor(_SCORING_THREAD, lambda: context.run(work, *args))
 
 
 @contextmanager

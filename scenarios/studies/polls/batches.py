@@ -5,8 +5,8 @@ from random import Random
 from typing import Any, NamedTuple
 
 from parley.errors import RequestError
-from parley.system.concurrency import scores_inline
 from parley.system.processes import reduce_garbage_collection
+from parley.system.scoring import scores_inline
 from scenarios.simulation.policy import LIES, Liar
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.plugins import PluginError

@@ -15,6 +15,7 @@ from offline.matching.matcher import find_likes
 from offline.twin.jobs import OfflineTwinJobs
 from parley.attributes import Price
 from parley.description import capitalise
+from parley.llm.cause import Cause, Priority, bind_cause
 from parley.options import NO_OPINION, Expense, Facts, Task, make_option
 from parley.profile.conditions import TextLimit
 from parley.profile.decisions import OwnChoice, RatedOption
@@ -24,7 +25,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
-from parley.system.concurrency import run_scoring
+from parley.system.scoring import run_scoring
 from parley.text.caches import clear_caches
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.keyless import make_question, match
@@ -222,6 +223,15 @@ async def test_an_erasure_leaves_no_text_in_the_vector_cache(during_embedding: b
 async def test_all_scoring_shares_one_thread_off_the_event_loop() -> None:
     (thread,) = set(await asyncio.gather(*(run_scoring(threading.get_ident) for _ in range(20))))
     assert thread != threading.get_ident()
+
+
+async def test_a_request_does_not_wait_for_the_scoring_of_rooms() -> None:
+    answered = threading.Event()
+    of_room = asyncio.create_task(run_scoring(answered.wait, 60))
+    await asyncio.sleep(0)
+    with bind_cause(Cause(priority=Priority.INTERACTIVE)):
+        await run_scoring(answered.set)
+    assert await of_room
 
 
 @pytest.mark.parametrize(
