@@ -16,6 +16,11 @@ groups:
         for: 1m
         annotations:
           summary: A room has been inactive for ten minutes without waiting for a person. See /healthz and the log.
+      - alert: ParleyDebatesWait
+        expr: parley_pass_wait_seconds > 600
+        for: 1m
+        annotations:
+          summary: A debate has waited ten minutes for its turn. The server needs more cores or nodes.
       - alert: ParleyDeadLettersGrow
         expr: parley_dead_letters - min_over_time(parley_dead_letters[1h]) >= 3
         annotations:

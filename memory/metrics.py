@@ -39,7 +39,9 @@ class ServerUsage(NamedTuple):
 
     Attributes:
         engaged_people: Those who have voted, chosen or posted in the last seven days.
-        room_silence_s: The longest time for which a running room has been inactive.
+        room_silence_s: The longest time for which a running room has been inactive, outside the queue of passes.
+        queued_rooms: Those that wait for their turn to hold a pass.
+        queue_wait_s: How long the first of them has been waiting.
     """
 
     people: int
@@ -47,6 +49,8 @@ class ServerUsage(NamedTuple):
     projects: int
     open_rooms: int
     room_silence_s: float
+    queued_rooms: int
+    queue_wait_s: float
 
 
 class ProjectionCounts(Value):

@@ -1167,7 +1167,9 @@ SELECT report FROM reconciliation ORDER BY person;
 -- A room that waits for people has released its lease, and is not counted.
 -- name: server_usage
 WITH open_room AS (
-    SELECT (SELECT max(e.recorded_at) FROM event e WHERE e.stream = address) AS active_at
+    SELECT (SELECT max(e.recorded_at) FROM event e WHERE e.stream = address) AS active_at,
+           (SELECT CASE WHEN payload ->> 'step' = 'queue' THEN recorded_at END FROM event
+            WHERE stream = address AND kind IN ('step_started', 'round') ORDER BY version DESC LIMIT 1) AS queued_at
     FROM (SELECT address FROM lease WHERE NOT released AND address LIKE 'room/%%'
           UNION SELECT stream FROM room WHERE input_version > handled_version) AS running
 )
@@ -1177,7 +1179,9 @@ SELECT (SELECT count(*) FROM person),
                                 AND occurred_at > %(now)s - interval '7 days' LIMIT 1) AS latest),
        (SELECT count(*) FROM project),
        (SELECT count(*) FROM open_room),
-       (SELECT greatest(0, extract(epoch FROM %(now)s - min(active_at)))::float FROM open_room);
+       (SELECT greatest(0, extract(epoch FROM %(now)s - min(active_at)))::float FROM open_room WHERE queued_at IS NULL),
+       (SELECT count(queued_at) FROM open_room),
+       (SELECT greatest(0, extract(epoch FROM %(now)s - min(queued_at)))::float FROM open_room);
 
 -- name: database_time
 SELECT clock_timestamp();

@@ -147,7 +147,7 @@ async def watch_deadline(
     if find_wake and find_deadline(history) and is_postponed_by(history, woke_at := await find_wake()):
         await journal.write(Submitted(submission=ServerWoke(at=woke_at)))
 
-    deadline = None if has_noted_deadline(history) else find_deadline(history)
+    deadline = None if has_noted_deadline(history) or history.queued_since else find_deadline(history)
     retry_at = find_retry(history)
     debate = Debate(history) if history.get_config().has_debate else None
     pass_at = (find_next_pass(debate) or find_renewal(debate)) if debate else None

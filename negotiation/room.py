@@ -1,13 +1,13 @@
 """A room: one group decision. `Room` counts what `negotiation/rooms.py` has stored, and reads from top to bottom.
 
-    run -> a round for all new input -> the debate or the poll decides it -> summary
+    run -> its turn, if a pass is due -> a round for all new input -> the debate or the poll decides it -> summary
 
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager, suppress
 
 from negotiation.closing import (
     FindWake,
@@ -18,7 +18,9 @@ from negotiation.closing import (
     watch_deadline,
 )
 from negotiation.debate.mediator import Mediator
+from negotiation.debate.queue import PassQueue
 from negotiation.debate.rounds import DebateRound
+from negotiation.debate.schedule import request_turn
 from negotiation.poll.rounds import PollRound
 from negotiation.shared.deadline import find_llm_time, is_closing
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
@@ -27,7 +29,7 @@ from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.turns import Chat, ChatTeam
 from negotiation.summary import summarise_room
 from parley.errors import RequestError
-from parley.events.room import RoomSummarised
+from parley.events.room import RoomSummarised, StepStarted
 from parley.llm.cause import limit_llm_time
 from parley.ports import Learner, Participant
 from parley.rooms.config import RoomConfig
@@ -58,6 +60,7 @@ class Room:
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
         find_wake: Tells when the server last started or woke, after which people get time to answer.
+        queue: Says when a pass may start. Without one, it starts at once.
     """
 
     def __init__(
@@ -76,6 +79,7 @@ class Room:
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
         find_wake: FindWake | None = None,
+        queue: PassQueue | None = None,
     ) -> None:
         self._config = config
         self._participants = participants
@@ -90,6 +94,7 @@ class Room:
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available
         self._find_wake = find_wake
+        self._queue = queue
 
     async def run(self) -> Result:
         """Resume the room from its journal, count what is new, and return its latest result. It may still be open.
@@ -130,15 +135,37 @@ class Room:
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):
-                    await self._hold_round()
+                    async with self._take_turn():
+                        await self._hold_round()
                 await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
+
+    @asynccontextmanager
+    async def _take_turn(self) -> AsyncGenerator[None]:
+        """If a pass is due, wait until it may start. That comes before the round, and so before all its time limits.
+
+        Raises:
+            RoundSuperseded: Something has come in meanwhile. If a pass is still due, the room keeps its place.
+        """
+        history = self._history
+        ticket = request_turn(history, self._journal.clock.now()) if self._queue else None
+        if self._queue is None or ticket is None:
+            yield
+            return
+
+        with self._queue.join(ticket):
+            if not ticket.turn.is_set():
+                known = len(history.submissions)
+                if history.queued_since is None:
+                    await self._journal.write(StepStarted(step="queue"))
+                await self._journal.run_unless(ticket.turn.wait(), lambda: len(history.submissions) > known)
+            yield
 
     async def _hold_round(self) -> None:
         """Begin a round or resume the interrupted one, and take it to its result or to the room's cancellation.
 
         An unexpected error is journalled, and raised unless it has recurred so often that the round ends as `failed`.
         """
-        if self._history.has_new_submissions:
+        if self._history.has_new_submissions or self._history.queued_since:
             await self._journal.begin_round()
 
         try:

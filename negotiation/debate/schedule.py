@@ -5,10 +5,12 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from negotiation.debate.phases import Phase
+from negotiation.debate.queue import Ticket
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import find_deadline, may_propose
+from negotiation.shared.state import RoomHistory
 from parley.events.room import Submitted
-from parley.journal import StoredEvent
+from parley.journal import StoredEvent, select_events
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
@@ -34,6 +36,7 @@ PAUSE = timedelta(seconds=30)
 For each person, the pause doubles with every pass that they have caused.
 """
 _MAX_DOUBLINGS = 20  # a year, and within what a date can hold
+_BACKGROUND = ProfileChanged | ContextChanged | CountRetried
 
 
 class _Cause(NamedTuple):
@@ -56,6 +59,21 @@ def is_pass_due(debate: Debate) -> bool:
     if debate.phase is Phase.ASKING and ended > debate.progress.heard_version:
         return True
     return any(cause.is_urgent or cause.stored.version < ended for cause in _list_causes(debate))
+
+
+def request_turn(history: RoomHistory, now: datetime) -> Ticket | None:
+    """Return a room's ticket for the queue of passes, or None if no pass is due.
+
+    Somebody waits for a first proposal, and for the answer to what they did in the room. A pass that follows only from
+    a twin's or the project's news, or from an outage, is background work.
+    """
+    debate = Debate(history) if history.status == "open" and history.get_config().has_debate else None
+    if debate is None or not is_pass_due(debate):
+        return None
+
+    submitted = select_events((cause.stored for cause in _list_causes(debate)), Submitted)
+    has_acted = any(not isinstance(event.submission, _BACKGROUND) for event in submitted)
+    return Ticket(debate.config.question.project, debate.proposal is None or has_acted, history.queued_since or now)
 
 
 def find_payer(debate: Debate) -> str | None:
@@ -105,7 +123,7 @@ def find_halfway(debate: Debate) -> datetime | None:
     """Return the time halfway to the deadline, after which no answer is awaited. None without a deadline."""
     opened = debate.history.open_since
     deadline = find_deadline(debate.history)
-    return opened + (deadline - opened) / 2 if opened and deadline else None
+    return opened + (deadline - opened + debate.history.queue_time) / 2 if opened and deadline else None
 
 
 def list_words(debate: Debate) -> list[StoredEvent[Submitted]]:

@@ -82,17 +82,20 @@ def is_postponed_by(history: RoomHistory, woke_at: datetime) -> bool:
 
 
 def _find_planned_deadline(history: RoomHistory, opened: datetime) -> datetime:
-    """Return the deadline that was chosen, or else the one that follows from the question's times."""
+    """Return the deadline that was chosen, or else the one that follows from the question's times.
+
+    It moves by the room's time in the queue of passes, as if the question had been asked so much later.
+    """
     chosen = _find_chosen_deadline(history)
     if chosen is not None and chosen > opened:  # a draft can outlast its deadline
-        return chosen
+        return chosen + history.queue_time
 
     listed_at = opened
     for stored in history.submissions:
         if isinstance(stored.event.submission, ListsReviewed) and stored.event.submission.lists:
             listed_at = max(listed_at, stored.occurred_at)
     periods = _list_periods(history.get_config().question, listed_at)
-    return min([opened + DEFAULT_WAIT, *_list_limits(periods, listed_at)])
+    return min([opened + history.queue_time + DEFAULT_WAIT, *_list_limits(periods, listed_at + history.queue_time)])
 
 
 def _find_posted(history: RoomHistory) -> tuple[Option, datetime] | None:

@@ -7,7 +7,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import chain
 from typing import Literal, assert_never
 
@@ -48,6 +48,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CloseRequested,
+    DeadlineChanged,
     ListsReviewed,
     PlanSubmitted,
     Removed,
@@ -104,6 +105,8 @@ class RoomHistory:
         last: The latest event.
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
+        queued_since: Since when it has been waiting for its turn to hold a pass. None if it is not.
+        queue_time: How long its earlier waits have lasted, since its deadline was last set.
         changed_version: The stream version of the latest input that can change the summary.
         summary_version: The stream version up to which the stored summary includes such input.
     """
@@ -116,6 +119,8 @@ class RoomHistory:
         self.last: StoredEvent | None = None
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
+        self.queued_since: datetime | None = None
+        self.queue_time = timedelta()
         self.changed_version = 0
         self.summary_version = 0
         self.conversation = Conversation()
@@ -419,6 +424,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 
     _advance_status(history, stored)
     _track_summary(history, stored)
+    _track_queue(history, stored)
 
     match event:
         case RoomOpened(config=config):
@@ -464,6 +470,18 @@ def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
             history.summary_version = summary.version
         case Submitted(submission=submission) if submission.kind != "comment":
             history.changed_version = stored.version
+
+
+def _track_queue(history: RoomHistory, stored: StoredEvent) -> None:
+    """Note that the room waits for its turn, and add that time up, in whole seconds, once its round begins."""
+    match stored.event:
+        case StepStarted(step="queue"):
+            history.queued_since = stored.occurred_at
+        case RoundStarted() if history.queued_since:
+            history.queue_time += timedelta(seconds=round((stored.occurred_at - history.queued_since).total_seconds()))
+            history.queued_since = None
+        case Submitted(submission=DeadlineChanged() | Reopened()):
+            history.queue_time = timedelta()
 
 
 def _begin_round(last: Round, event: RoundStarted, first_event: int) -> Round:

@@ -2091,7 +2091,7 @@ class PublicDebate(Model):
     proposal: ShownProposal | None
     card: ProposalCard | None
     """How to show the proposal."""
-    step: Literal["positions", "replies", "proposal", "check", "objections"] | None
+    step: Literal["queue", "positions", "replies", "proposal", "check", "objections"] | None
     """What the twins and the mediator are doing, while a pass runs."""
     notice: str
     """Why there is no proposal, or why it is not firm. Otherwise empty."""
@@ -2502,7 +2502,7 @@ class RoomReport(Model):
     closes_at: datetime | None
     ended: list[EndedLine]
     """Its lines that no longer hold, each with the room that ended it."""
-    step: Literal["positions", "replies", "proposal", "check", "objections"] | None
+    step: Literal["queue", "positions", "replies", "proposal", "check", "objections"] | None
     """What a debate is at, while it is `counting`."""
     proposal: ShownProposal | None
     """That of a debate or a planner."""

@@ -48,7 +48,7 @@ class PassStarted(Event):
 
 
 class StepStarted(Event):
-    """A pass, which begins with the positions, goes on to another step."""
+    """A pass, which begins with the positions, goes on to another step. Or it has to wait, until the next round."""
 
     kind: Literal["step_started"] = "step_started"
     step: Step

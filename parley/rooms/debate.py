@@ -20,9 +20,10 @@ member. The mediator posts the headline of a `proposal`, and a twin an `objectio
 thinks its person would answer to the room's question. It is not their view until they confirm it. Only rooms from
 before 0.7.0 have a `question` of the mediator."""
 
-Step = Literal["positions", "replies", "proposal", "check", "objections"]
+Step = Literal["queue", "positions", "replies", "proposal", "check", "objections"]
 """What a running pass is at. `proposal` includes the twins' check and any unseen revision, and `objections` all that
 follows, so that no step betrays a failed check or a private objection. Only a planner's text has a `check` of its own.
+In the `queue`, the pass has yet to start, because the server is busy.
 """
 
 MEDIATOR = ""

@@ -323,6 +323,8 @@ async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterat
     yield _build_gauge("projects", "Projects", usage.projects)
     yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
     yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)
+    yield _build_gauge("passes_waiting", "Debates that wait for their turn", usage.queued_rooms)
+    yield _build_gauge("pass_wait_seconds", "Longest present wait of a debate for its turn", usage.queue_wait_s)
 
 
 async def _collect_llm(services: Services) -> AsyncIterator[Metric]:

@@ -17,6 +17,7 @@ from actors.hosting.tracing import span
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from memory.accounts.links import SeatStore
+from negotiation.debate.queue import PassQueue
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.shared.journal import RoomJournal, find_opening
@@ -49,6 +50,9 @@ _ANSWER_WAIT_S = 10.0
 _ABANDONED_S = 15.0  # three missed heartbeats
 _UPTIME_S = 10.0
 _MAX_TWIN_LOAD_S = 300.0
+_PINGS = 5
+_PING_PAUSE_S = 0.1
+_MAX_LAG_S = 0.03  # A request makes about a dozen calls in turn, and each waits so long.
 
 
 class ProjectorHost(RoomHost):
@@ -188,6 +192,16 @@ class HostedRoomFactory:
     def __init__(self, hosts: "Hosts") -> None:
         self._hosts = hosts
         self._connect = AsyncLazy(self._open)
+        self._queue = PassQueue(self._are_hosts_idle)
+
+    async def _are_hosts_idle(self) -> bool:
+        """Return whether this process and all twin hosts keep up, judging by the mean delay of a few pings."""
+        _, twins = await self._connect()
+        started = time.monotonic()
+        for _ in range(_PINGS):
+            await asyncio.sleep(_PING_PAUSE_S)
+            await twins.count_active()
+        return (time.monotonic() - started) / _PINGS < _PING_PAUSE_S + _MAX_LAG_S
 
     async def _open(self) -> tuple[Adapters, Directory]:
         """Open the adapters and the twin directory that this process's rooms share."""
@@ -227,6 +241,7 @@ class HostedRoomFactory:
                 activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
                 find_wake=partial(_find_wake, adapters),
+                queue=self._queue,
             )
 
 

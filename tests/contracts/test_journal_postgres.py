@@ -13,7 +13,7 @@ from memory.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
 from negotiation.shared.journal import build_opening
 from parley.errors import Fenced, RequestError
-from parley.events.room import RoundFailed, Submitted
+from parley.events.room import RoundFailed, RoundStarted, StepStarted, Submitted
 from parley.journal import NewEvent
 from parley.records import Fence
 from parley.rooms.submissions import Reopened
@@ -167,6 +167,20 @@ async def test_failed_room_backs_off_and_reports_idle_time(
     await postgres.run(lambda connection: connection.execute(aged, [room]))
     assert [room in await leases.list_abandoned(pause_s) for pause_s in (3600, 1800)] == [False, True]
     assert (await MetricsStore(postgres).get_usage(last.recorded_at + timedelta(hours=3))).room_silence_s == 3 * 3600
+
+
+async def test_a_room_in_the_queue_is_reported_as_waiting_until_its_round_begins(
+    journal: PostgresJournal, postgres: Postgres
+) -> None:
+    room = new_stream("room")
+    [_, queued] = await journal.append([opening(room), event_of(room, "step", StepStarted(step="queue"))], "t")
+    later = queued.recorded_at + timedelta(minutes=5)
+    usage = await MetricsStore(postgres).get_usage(later)
+    assert (usage.queued_rooms, usage.queue_wait_s) == (1, 300)
+
+    await journal.append([event_of(room, "round", RoundStarted(number=2, input_version=2))], "t")
+    usage = await MetricsStore(postgres).get_usage(later)
+    assert (usage.queued_rooms, usage.queue_wait_s) == (0, 0)
 
 
 async def test_released_lease_is_not_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:

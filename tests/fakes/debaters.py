@@ -3,8 +3,8 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import Any
 
-from negotiation.closing import FindWake
 from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
@@ -197,10 +197,10 @@ class DebateHarness(RoomHarness):
         self.advance(days=DEFAULT_WAIT.days + 1)
         await self.run()
 
-    async def run(self, reader: str | None = None, find_wake: FindWake | None = None) -> PublicDebate:
+    async def run(self, reader: str | None = None, **parts: Any) -> PublicDebate:
         """Let the room do all that is due, and return its debate as a participant, or else its opener, sees it."""
         journal = RoomJournal("r1", self.journal, self.leases, self.clock, "test")
-        await Room(self.config, self.twins, journal, mediator=self.mediator, find_wake=find_wake).run()
+        await Room(self.config, self.twins, journal, mediator=self.mediator, **parts).run()
         return await self.read(reader)
 
     async def send(self, command: Command) -> PublicDebate:
