@@ -7,6 +7,7 @@ from itertools import groupby
 from actors.advising.prompts import PROPOSE_PROMPT
 from actors.judging.evidence import build_messages, number_items, present_evidence, select_project_notes
 from actors.judging.request import MatchRequest
+from actors.judging.threads import run_scoring
 from parley.attributes import Price
 from parley.description import format_period
 from parley.llm.answers import ask_and_read, require_numbers
@@ -17,7 +18,6 @@ from parley.profile.agenda import check_interval
 from parley.records import Value
 from parley.rooms.recommendations import Suggestions
 from parley.schedule import Interval, Period, span_days
-from parley.system.scoring import run_scoring
 
 _MAX_IDEAS = 3
 _MAX_PROPOSAL_CHARS = 1_500

@@ -12,6 +12,7 @@ from actors.judging.fingerprints import list_known_limits
 from actors.judging.passages import LoadNamespace, retrieve_passages
 from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, Passage, cite_limit
 from actors.judging.settling import would_settle
+from actors.judging.threads import run_scoring
 from actors.judging.verdict import settle_verdicts
 from actors.judging.workload import measure_workload
 from actors.profile.budget import BUDGET_TOKENS, FOLLOW_UP_TOKENS, select_entries, sort_by_ranking
@@ -29,7 +30,6 @@ from parley.records import Evidence
 from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
-from parley.system.scoring import run_scoring
 
 
 def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:

@@ -22,6 +22,7 @@ from actors.judging.evidence import (
 )
 from actors.judging.prompts import DIFF_RULE, JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
 from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limit, find_list
+from actors.judging.threads import run_scoring
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
 from parley.llm.job import Job
@@ -37,7 +38,6 @@ from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Draft, Verdict
 from parley.schedule import Interval, span_days
-from parley.system.scoring import run_scoring
 
 BATCH_SIZE = 32
 """Options per call. Each call repeats the evidence and the debate."""

@@ -18,6 +18,7 @@ from actors.judging.request import (
     is_in_force,
     quote_person,
 )
+from actors.judging.threads import run_scoring
 from actors.speaking import get_liked
 from offline.matching.tables import LimitChecker
 from offline.text.kinds import is_asked_for
@@ -37,7 +38,6 @@ from parley.profile.work import Skill
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
 from parley.schedule import expand
-from parley.system.scoring import run_scoring
 from parley.text.quotation import quote_text
 from parley.text.words import collect_stems, measure_overlap, split_words, stem
 

@@ -4,9 +4,9 @@ import asyncio
 from random import Random
 from typing import Any, NamedTuple
 
+from actors.judging.threads import scores_inline
 from parley.errors import RequestError
 from parley.system.processes import reduce_garbage_collection
-from parley.system.scoring import scores_inline
 from scenarios.simulation.policy import LIES, Liar
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.plugins import PluginError

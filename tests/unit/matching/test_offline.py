@@ -9,6 +9,7 @@ import pytest
 
 from actors import similarity
 from actors.judging.request import MatchRequest
+from actors.judging.threads import run_scoring
 from actors.similarity import SimilarityService
 from actors.speaking import get_liked
 from offline.matching.matcher import find_likes
@@ -25,7 +26,6 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
-from parley.system.scoring import run_scoring
 from parley.text.caches import clear_caches
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.keyless import make_question, match
