@@ -53,7 +53,8 @@ def get_group(item: pytest.Item) -> str:
     """Return which of `GROUPS` a test belongs to."""
     if servers := list_shared_servers(item):
         return "main server" if servers == ["server"] else "other servers"
-    if "club" in getattr(item, "fixturenames", ()) and item.path.name != "test_journey.py":  # It starts its own.
+    has_bot = item.nodeid.startswith("tests/bot/") and "club" in getattr(item, "fixturenames", ())
+    if has_bot and item.path.name != "test_journey.py":  # It starts its own.
         return "bot"
     if item.nodeid.startswith("tests/journeys/"):
         return "journeys"

@@ -7,8 +7,11 @@ from tests.bot.club import Club
 from tests.bot.telegram import run_telegram
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def club(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Club]:
-    """One server on Telegram for the tests of the bot's rules. Each links a group of its own."""
+    """One server on Telegram for the tests of the bot's rules. Each links a group of its own.
+
+    It ends with them, because it keeps refreshing all their chats.
+    """
     with ExitStack() as stack:
         yield Club(stack.enter_context(run_telegram()), tmp_path_factory.mktemp("bot"), stack)
