@@ -218,18 +218,23 @@ class ProviderClient:
                 self._report_usage(exchange)
 
     def _report_usage(self, exchange: Exchange) -> None:
-        """Report and log the tokens and the price of a request. Tokens that were not counted are estimated."""
+        """Report and log the tokens and the price of a request. Tokens that were not counted are estimated.
+
+        The price is what the response states, as OpenRouter's do, or else the list price.
+        """
         usage = exchange.usage
         if not usage.input_tokens:  # The response was interrupted, or the endpoint does not count.
             read = estimate_tokens(message.content for message in exchange.messages)
-            usage = RequestUsage(input_tokens=read, output_tokens=estimate_tokens([exchange.text]))
+            usage = RequestUsage(input_tokens=read, output_tokens=estimate_tokens([exchange.text]), cost=usage.cost)
+        # Kimi states its cache hits beside the totals, where Pydantic AI does not count them.
+        usage.cache_read_tokens = usage.cache_read_tokens or usage.details.get("cached_tokens", 0)
 
         cost = PricedCost(
             calls=1,
             tokens_read=usage.input_tokens,
             tokens_cached=usage.cache_read_tokens,
             tokens_written=usage.output_tokens,
-            dollars=price_request(self._choice, usage),
+            dollars=price_request(self._choice, usage) if usage.cost is None else float(usage.cost),
         )
         report_cost(cost)
 
