@@ -328,4 +328,4 @@ async def _answer_with_llm(model: ChatModel, name: str, inquiry: Inquiry, allowe
     return await ask_and_read(model, messages, InquiryReply, read)
 
 
-ANSWER_INQUIRY = Job("answer", llm=_answer_with_llm, cached=False)
+ANSWER_INQUIRY = Job("speak", llm=_answer_with_llm, cached=False)

@@ -159,4 +159,4 @@ def _has_several_people(point: BriefPoint) -> bool:
     return len({quote.person for side in point.sides for quote in side.quotes}) > 1
 
 
-COMPARE_VIEWS = Job("answer", llm=_compare_with_llm, cached=False)
+COMPARE_VIEWS = Job("assist", llm=_compare_with_llm, cached=False)

@@ -38,7 +38,7 @@ async def _write_searches(model: ChatModel, question: str, options: Sequence[str
     return (await ask(model, messages, WrittenSearches)).searches
 
 
-WRITE_SEARCHES = Job("parse", llm=_write_searches)
+WRITE_SEARCHES = Job("assist", llm=_write_searches)
 
 
 class EntryShortlist(Value):
@@ -62,5 +62,5 @@ async def shortlist_entries(
     return await ask_and_read(model, messages, EntryShortlist, read)
 
 
-SHORTLIST = Job("debate", llm=shortlist_entries)
+SHORTLIST = Job("speak", llm=shortlist_entries)
 """Cuts a selection down to a brief or a statement, whose reader must get only what bears on the question."""

@@ -76,8 +76,8 @@ async def ask_in_debate[S: Value, R](
     return await retry_without_passages(ask, compose_prompt(prompt, data), compose_prompt(prompt, bare))
 
 
-WRITE_OBJECTION = Job("debate", llm=_write, cached=False)
-WRITE_TURN = Job("debate", llm=_write, cached=False)
+WRITE_OBJECTION = Job("speak", llm=_write, cached=False)
+WRITE_TURN = Job("speak", llm=_write, cached=False)
 
 
 @dataclass(frozen=True)

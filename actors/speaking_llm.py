@@ -98,9 +98,19 @@ async def _write_reply(
     return await ask_and_read(model, compose_prompt(REPLY_PROMPT, {**data, "entries": entries}), DebateReply, read)
 
 
-WRITE_POSITION = Job("debate", llm=_write_position)
-WRITE_REPLY = Job("debate", llm=_write_reply, cached=False)
-PICK_LIKES = Job("debate", llm=partial(shortlist_entries, prompt=LIKES_PROMPT))
+async def check_ability(model: ChatModel) -> list[str]:
+    """Have the model write an invented person's position in one call, and describe each mistake. Raises LlmError."""
+    entries = ("I want to go to Porto, because it has a night train.", "I would give in and take Oslo if pushed.")
+    sources = [Source(id=text, text=text) for text in entries]
+    position = await _write_position(model, {"person": "Ana", "question": "Where do we go on our team trip?"}, sources)
+    said = " ".join(position.sentences)
+    cases = {"left out what its person wants": "Porto" in said, "gave away their fallback": "Oslo" not in said}
+    return [failure for failure, passed in cases.items() if not passed]
+
+
+WRITE_POSITION = Job("speak", llm=_write_position, test=check_ability)
+WRITE_REPLY = Job("speak", llm=_write_reply, cached=False)
+PICK_LIKES = Job("speak", llm=partial(shortlist_entries, prompt=LIKES_PROMPT))
 
 
 @dataclass(frozen=True)

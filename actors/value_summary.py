@@ -103,7 +103,7 @@ def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
     return mask_messages(compose_prompt(VALUE_SUMMARY_PROMPT, data))
 
 
-WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)
+WRITE_VALUES = Job("assist", llm=_write_with_llm, cached=False)
 """Its responses are not cached, so that the journal has the only copy."""
 
 

@@ -6,8 +6,8 @@ from memory.notifications.account import AccountNotifier
 from memory.postgres import Postgres
 from parley.identity import derive_id
 from parley.settings import Settings, read_provider_address
-from parley.settings.model_choice import choose_beside
 
+_LLM_PURPOSES = ("The LLM", "A second LLM", "A third LLM")
 _NOWHERE = "No LLM, and no service like one."
 
 
@@ -22,12 +22,9 @@ async def announce_destinations(settings: Settings, postgres: Postgres) -> None:
 def list_destinations(settings: Settings) -> dict[str, str]:
     """Return the URL of each service that gets people's text, or the name of a provider at its own, by purpose."""
     destinations = {}
-    if main := settings.llm:
-        destinations["The LLM"] = _find_address(main.provider, main.account.base_url)
-    if main and settings.model.smaller:
-        smaller = choose_beside(main, settings.model.smaller, settings.provider_accounts)
-        if (address := _find_address(smaller.provider, smaller.account.base_url)) not in destinations.values():
-            destinations["The LLM that stands in for it"] = address
+    for purpose, model in zip(_LLM_PURPOSES, settings.llms, strict=False):
+        if (address := _find_address(model.provider, model.account.base_url)) not in destinations.values():
+            destinations[purpose] = address
     if settings.embedding.base_url:
         destinations["The service that indexes them for search"] = settings.embedding.base_url
     if settings.has_gemini and settings.ingestion.entities:

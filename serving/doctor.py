@@ -2,6 +2,7 @@
 
 import importlib.metadata
 import sys
+from collections import defaultdict
 from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, aclosing, suppress
 from functools import partial
@@ -20,8 +21,12 @@ from parley.llm.abilities import DoctorFinding, check_abilities, check_context
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
+from parley.llm.prices import describe_models
 from parley.llm.traffic import describe_trouble
+from parley.ports import ChatModel
 from parley.settings import Settings
+from parley.settings.groups import JOB_MODELS
+from parley.settings.model_choice import ModelChoice
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
 from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
@@ -80,11 +85,21 @@ async def _check_bot(settings: Settings) -> DoctorFinding:
 
 
 async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> AsyncIterator[DoctorFinding]:
-    """Check the selected LLM's connection, announced shutdown and abilities. `traffic` shares a server's queue."""
-    async with aclosing(LlmEndpoint(settings.require_llm(), settings, traffic, settings.model.timeout_s)) as endpoint:
-        with suppress(LlmError):  # The next check reports it.
-            if shutdown := (await endpoint.connect()).describe_shutdown():
-                yield DoctorFinding("weak", "model, shutdown", shutdown)
+    """Check each model's connection and announced shutdown, and test it on its own jobs.
+
+    Args:
+        traffic: Shares a server's queues.
+    """
+    tests: dict[str, tuple[AbilityTest, ChatModel]] = {}
+    async with AsyncExitStack() as stack:
+        for choice, its_tests in _list_tests(settings).items():
+            title = "model" if choice == settings.llm else "fast model"
+            endpoint = LlmEndpoint(choice, settings, traffic, settings.model.timeout_s)
+            stack.push_async_callback(endpoint.aclose)
+            with suppress(LlmError):  # The next check reports it.
+                if shutdown := (await endpoint.connect()).describe_shutdown():
+                    yield DoctorFinding("weak", f"{title}, shutdown", shutdown)
+            tests |= {f"{title}, {name}": (test, endpoint) for name, test in its_tests.items()}
 
         try:
             await require_response(settings)
@@ -92,18 +107,24 @@ async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> 
             yield DoctorFinding("failed", "model, connection", error.describe())
             return
 
-        async for finding in check_abilities(_list_tests(settings), endpoint):
+        async for finding in check_abilities(tests):
             yield finding
 
 
 async def require_response(settings: Settings) -> None:
-    """Send the selected LLM one short request.
+    """Send one short request to each model that has a job.
 
     Raises:
         RequestError: It failed (409). The advice has the provider's own words, without the key.
     """
+    for choice in dict.fromkeys(map(settings.get_llm, JOB_MODELS)):
+        await _require_answer(choice, settings)
+
+
+async def _require_answer(choice: ModelChoice, settings: Settings) -> None:
+    """Probe one model, and raise RequestError (409) with advice if that fails."""
     try:
-        async with aclosing(LlmEndpoint(settings.require_llm(), settings, patience_s=0)) as endpoint:
+        async with aclosing(LlmEndpoint(choice, settings, patience_s=0)) as endpoint:
             await endpoint.probe()
     except LlmError as error:
         cause: BaseException = error
@@ -111,11 +132,10 @@ async def require_response(settings: Settings) -> None:
             cause = cause.__cause__
 
         detail = str(cause)
-        key = settings.require_llm().account.api_key
-        if key:
+        if key := choice.account.api_key:
             detail = detail.replace(key.get_secret_value(), "[key]")
 
-        advice = "Check the model's name, the API key and any address, which usually ends in /v1."
+        advice = f"Check the name {choice.name}, the API key and any address, which usually ends in /v1."
         is_about_key = getattr(cause, "status_code", None) in (401, 403)  # Providers then quote a part of it.
         if detail and cause is not error and not is_about_key:
             advice += f" Details: {detail[:_MAX_DETAIL_CHARS]}"
@@ -147,6 +167,7 @@ async def _check_models(settings: Settings) -> AsyncIterator[DoctorFinding]:
             yield DoctorFinding(
                 "ok", "language model", f"{choice.name} at {choice.account.base_url or choice.provider}"
             )
+            yield DoctorFinding("ok", "jobs and cost", describe_models(llm.settings))
 
             await stack.enter_async_context(llm.meter.count())
             traffic = None
@@ -233,21 +254,26 @@ def _check_server(settings: Settings) -> Iterator[DoctorFinding]:
         yield DoctorFinding("weak", "server's budget", notice)
 
 
-def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
-    """Return the tests of an LLM's abilities by name: its context length, one for each main job, and settling."""
+def _list_tests(settings: Settings) -> dict[ModelChoice, dict[str, AbilityTest]]:
+    """Return each model's tests by name: its context length, one for each of its jobs, and the judge's for settling."""
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
     from actors.discretion import RATE_WORDS
     from actors.judging.llm import JUDGE
     from actors.judging.sureness import check_sureness
+    from actors.profile.summaries import SUMMARISE
+    from actors.speaking_llm import WRITE_POSITION
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
     from negotiation.shared.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
-    settling = partial(check_sureness, least_sure=settings.room.sure_to_settle)
-    return {"context length": context, **{job.name: job.test for job in jobs if job.test}, "settling": settling}
+    tests = defaultdict[ModelChoice, dict[str, AbilityTest]](lambda: {"context length": context})
+    for job in (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER, WRITE_POSITION, SUMMARISE):
+        if job.test:
+            tests[settings.get_llm(job.name)][job.name] = job.test
+    tests[settings.get_llm(JUDGE.name)]["settling"] = partial(check_sureness, least_sure=settings.room.sure_to_settle)
+    return tests
 
 
 def _stop_unused_postgres(settings: Settings) -> None:

@@ -17,13 +17,12 @@ from pydantic import Field
 from actors.hosting.tracing import TracedModel
 from memory.llm import ModelLedger, ServerBudget, load_connection, save_connection
 from memory.postgres import Postgres
-from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cached import meter_and_cache
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.model import ProviderModel
-from parley.llm.prices import estimate_dollars, explain_unpriced_cap
+from parley.llm.prices import explain_unpriced_cap
 from parley.llm.traffic import LlmState
 from parley.ports import ChatModel
 from parley.records import Value
@@ -43,6 +42,7 @@ class LlmConnection(Value):
     """The fields of `ModelSettings` that the page can set."""
 
     name: str
+    fast: str | None = None
     base_url: str | None = None
     api_key: str | None = Field(default=None, repr=False)
     thinking: Thinking | None = None
@@ -79,7 +79,7 @@ class ActiveLlm:
 
     @property
     def name(self) -> str | None:
-        """The model's name, or None offline."""
+        """The strong or only model's name, or None offline."""
         return self.settings.llm_name
 
     @property
@@ -93,10 +93,10 @@ class ActiveLlm:
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline. All jobs share it."""
         if self._model is None and self.name:
-            client = ProviderModel.from_settings(self.settings, self.traffic)
+            client = ProviderModel(self.settings, self.traffic)
             self._client = client
             self._clients.push_async_callback(client.close)
-            self._model = meter_and_cache(TracedModel(client, self.name), self.settings, self._ledger)
+            self._model = meter_and_cache(TracedModel(client, self.settings), self.settings, self._ledger)
         return self._model
 
     async def read_state(self) -> LlmState:
@@ -111,10 +111,6 @@ class ActiveLlm:
             return ServerBudget()
         budget = await self._ledger.read_server_budget()
         return budget._replace(notice=budget.notice or explain_unpriced_cap(self.settings))
-
-    def compute_dollars(self, cost: Cost) -> float | None:
-        """Estimate the price of some usage in US dollars, or None if the model's prices are unknown."""
-        return estimate_dollars(self.settings.llm, cost) if self.settings.llm else None
 
     async def refresh(self) -> None:
         """Switch to the LLM connection that is stored in Postgres, if it has changed.

@@ -61,7 +61,7 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
     model = None
     if settings.llm:
         traffic: Any = _TrafficProxy(actor, ("adapters", "llm", "traffic"))
-        client = TracedModel(ProviderModel.from_settings(settings, traffic), settings.llm.name)
+        client = TracedModel(ProviderModel(settings, traffic), settings)
         model = meter_and_cache(client, settings, factory.adapters.ledger)
 
     async def open_workspace() -> Any:

@@ -86,7 +86,7 @@ async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestio
     return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), Ideas, read)
 
 
-SUGGEST = Job("judge", llm=_write_proposals)
+SUGGEST = Job("assist", llm=_write_proposals)
 
 
 def _describe_days(request: MatchRequest, days: Sequence[Interval]) -> dict[str, str]:

@@ -143,4 +143,4 @@ def _build_test_request(message: str) -> AnswerRequest:
 
 ANSWER = Job("answer", llm=_answer_with_llm, test=check_ability)
 SELECT_TARGETS = Job("answer", llm=select_with_llm)
-TELL_OUTCOME = Job("answer", llm=tell_outcome, cached=False)
+TELL_OUTCOME = Job("assist", llm=tell_outcome, cached=False)

@@ -12,6 +12,7 @@ from opentelemetry.context import Context
 from opentelemetry.trace import INVALID_SPAN, Span, SpanKind, StatusCode, Tracer, set_span_in_context
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
+from parley.llm.model import name_current_model
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.settings import Settings
@@ -93,18 +94,18 @@ def _record_span(name: str, parent: str, kind: SpanKind, root: bool) -> Generato
 class TracedModel:
     """A `ChatModel` that records a span per request, named by OpenTelemetry's GenAI conventions."""
 
-    def __init__(self, model: ChatModel, name: str) -> None:
+    def __init__(self, model: ChatModel, settings: Settings) -> None:
         self._model = model
-        self._name = f"chat {name}"
+        self._settings = settings
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the wrapped model's completion, recording a span."""
-        with call_span(self._name):
+        with call_span(f"chat {name_current_model(self._settings)}"):
             return await self._model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the wrapped model's text chunks, recording one span for the whole stream."""
-        with call_span(self._name):
+        with call_span(f"chat {name_current_model(self._settings)}"):
             async with aclosing(self._model.stream(messages)) as pieces:
                 async for piece in pieces:
                     yield piece

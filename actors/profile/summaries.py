@@ -7,7 +7,7 @@ that memory already. Like the chat itself, a summary reaches neither a guest nor
 import json
 import re
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from pydantic import Field
@@ -116,4 +116,12 @@ def _format_day(at: datetime) -> str:
     return f"{at.day} {at:%B %Y}"
 
 
-SUMMARISE = Job("answer", llm=_generate_summary)
+async def check_ability(model: ChatModel) -> list[str]:
+    """Have the model summarise an invented chat in one call, and describe its mistake, if any. Raises LlmError."""
+    texts = ("I am thinking of moving to Leeds or Cardiff.", "I have decided on the second, and signed the lease.")
+    messages = [OwnMessage(text, datetime(2026, 6, 1, tzinfo=UTC), text) for text in texts]
+    summary = await _generate_summary(model, messages, "Ana")
+    return [] if summary and "Cardiff" in summary.text else ["missed what a chat had decided"]
+
+
+SUMMARISE = Job("assist", llm=_generate_summary, test=check_ability)

@@ -211,7 +211,7 @@ async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[st
 
     if not settings.has_model:
         raise ValueError(NO_LLM)
-    model = ProviderModel.from_settings(settings)
+    model = ProviderModel(settings)
     try:
         backends = [_NamesOfExtraction(model), *await _select_available([SpacyExtractor()])]
         return await _score_backends(bench, splits, backends, progress)

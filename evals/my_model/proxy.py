@@ -15,6 +15,8 @@ from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
 from parley.llm.endpoint import LlmEndpoint
 from parley.ports import ChatMessage
 from parley.settings import Settings
+from parley.settings.groups import FAST_MODELS
+from parley.settings.model_choice import choose_fast
 
 
 class PaidUsage(NamedTuple):
@@ -62,10 +64,13 @@ class ReplayingProxy(LocalEndpoint):
 
     async def _forward(self, request: Mapping[str, Any]) -> str:
         """Send a request to the real LLM and return its answer. The cost is added to `usage` even if it fails."""
-        assert self._settings.llm is not None
+        model = self._settings.require_llm()
+        if request.get("model") == FAST_MODELS["openai"]:  # A benchmark names no model, so it has the default pair.
+            model = choose_fast(model, self._settings.model, self._settings.provider_accounts)
+
         costs: list[Cost] = []
         try:
-            async with aclosing(LlmEndpoint(self._settings.llm, self._settings)) as endpoint:
+            async with aclosing(LlmEndpoint(model, self._settings)) as endpoint:
                 with collect_costs(costs):
                     return await endpoint.complete([ChatMessage(**message) for message in request["messages"]])
         finally:

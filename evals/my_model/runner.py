@@ -21,6 +21,7 @@ from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.prices import estimate_dollars
 from parley.settings import REPOSITORY, Settings, load_settings
+from parley.settings.groups import JOB_MODELS
 from parley.settings.model_choice import LLM_VARIABLES, NO_LLM
 from scenarios.reporting import Figures
 from serving.doctor import require_response
@@ -71,8 +72,10 @@ class SuiteRun:
             raise ValueError(NO_LLM)
         model = settings.llm
         self._model = model
-        self._title = f"{model.name} at {model.account.base_url or model.provider}"
-        self._folder = out / _hash(self._title, settings.model.thinking or "default")
+        names = [settings.get_llm(job).name for job in JOB_MODELS]
+        self._name = " and ".join(dict.fromkeys(names))
+        self._title = f"{self._name} at {model.account.base_url or model.provider}"
+        self._folder = out / _hash(self._title, names, settings.model.thinking or "default")
         self._commit = subprocess.run(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, capture_output=True).stdout
         self._console = Console(markup=False, highlight=False, width=None if sys.stdout.isatty() else 120)
         self._spent = PaidUsage()
@@ -140,7 +143,7 @@ class SuiteRun:
             else:
                 rows[benchmark.rows[0].label] = "failed: see above"
 
-        table = Table("", self._model.name, caption=f"This run used {self._describe(self._spent)}")
+        table = Table("", self._name, caption=f"This run used {self._describe(self._spent)}")
         for row in rows.items():
             table.add_row(*row)
         self._console.print(table)
@@ -180,7 +183,7 @@ class SuiteRun:
         """
         dropped = ("PARLEY_MODEL__", "PARLEY_STORES__", *LLM_VARIABLES)
         environment = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
-        of_the_proxy = {"name", "base_url", "api_key", "smaller"}
+        of_the_proxy = {"name", "base_url", "api_key", "fast", "smaller"}
         for name, value in self._settings.model.model_dump(exclude=of_the_proxy, exclude_defaults=True).items():
             environment[f"PARLEY_MODEL__{name.upper()}"] = str(value)
         return environment | {"PARLEY_ENV_FILE": "", "PARLEY_RAY__ADDRESS": "none"}
@@ -195,10 +198,10 @@ class SuiteRun:
         return json.loads(file.read_bytes())["figures"] if file.exists() else None
 
     def _describe(self, usage: PaidUsage) -> str:
-        """Put usage into words: calls, tokens and the estimated price."""
+        """Put usage into words: calls, tokens and the estimated price, with all of them on the strong model."""
         cost = Cost(tokens_read=usage.input_tokens, tokens_written=usage.output_tokens)
         dollars = estimate_dollars(self._model, cost)
-        price = "price unknown" if dollars is None else f"${dollars:.2f}"
+        price = "price unknown" if dollars is None else f"${dollars:.2f} on {self._model.name}"
         return f"{usage.calls:,} calls, {usage.input_tokens:,} tokens in, {usage.output_tokens:,} out: {price}"
 
 

@@ -99,10 +99,10 @@ class Cast:
         """Return the LLM of a role. It appends the step of each call to `calls`."""
         settings = self._settings.get(role, self._default)
         if settings not in self._models:
-            self._models[settings] = ProviderModel.from_settings(settings)
+            self._models[settings] = ProviderModel(settings)
 
-        assert settings.llm is not None
-        llm = hashlib.sha256(f"{settings.llm.name} {settings.llm.account.base_url}".encode()).hexdigest()[:8]
+        models = " ".join(f"{model.name} {model.account.base_url}" for model in settings.llms)
+        llm = hashlib.sha256(f"{models}{settings.model.jobs}".encode()).hexdigest()[:8]
         folder = self._records / "responses" / f"{role}-{llm}"
         return _Player(self._models[settings], folder, [] if calls is None else calls)
 

@@ -288,9 +288,9 @@ async def check_ability(model: ChatModel) -> list[str]:
     return [failure for failure, passed in cases.items() if not passed]
 
 
-PROPOSE = Job("debate", llm=_propose, test=check_ability, cached=False)
-PROBE_TEXT = Job("debate", llm=_probe, cached=False)
-READ_FACTS = Job("debate", llm=_read_plan, cached=False)
+PROPOSE = Job("mediate", llm=_propose, test=check_ability, cached=False)
+PROBE_TEXT = Job("mediate", llm=_probe, cached=False)
+READ_FACTS = Job("mediate", llm=_read_plan, cached=False)
 
 
 @dataclass(frozen=True)

@@ -1170,6 +1170,8 @@ class LlmIn(Model):
     """An OpenAI-compatible address, or another for the provider."""
     name: str
     """`provider:model`, or its name at `base_url`."""
+    fast: str | None = None
+    """A cheaper model for the fast jobs. Null: `name` does all."""
     api_key: str | None = None
     """If omitted, the stored key is kept, unless the provider or address changes."""
     thinking: Literal["off", "low", "medium", "high"] | None = None
@@ -1184,10 +1186,16 @@ class LlmOut(Model):
     base_url: str | None
     """Only for a stored connection."""
     name: str | None
+    fast: str | None
+    """Null unless the operator has named one."""
+    summary: str | None
+    """Which model does which jobs, and what a decision and an import cost."""
     has_key: bool
     thinking: Literal["off", "low", "medium", "high"] | None
     default_models: dict[str, str]
-    """A current, inexpensive model of each provider."""
+    """A current, strong model of each provider."""
+    default_fast_models: dict[str, str]
+    """An inexpensive one beside it."""
 
 
 class LlmState(Model):

@@ -13,9 +13,7 @@ from parley.records import Value
 
 _TOLERATED_MISSES = 1  # A good model slips now and then.
 _CONTEXT_WORD = "marzipan"
-_TOO_WEAK = (
-    "This model is too weak for Parley. Twins may miss or invent allergies and other limits. Use a stronger one."
-)
+_TOO_WEAK = "A model is too weak for its jobs. Twins may miss or invent allergies and other limits. Use a stronger one."
 
 
 @dataclass(frozen=True)
@@ -27,14 +25,13 @@ class DoctorFinding:
     detail: str
 
 
-async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) -> AsyncIterator[DoctorFinding]:
-    """Yield a finding for each test, and last one about the model as a whole."""
+async def check_abilities(tests: Mapping[str, tuple[AbilityTest, ChatModel]]) -> AsyncIterator[DoctorFinding]:
+    """Run each test on its model, and yield a finding under the test's title. The last one sums them up."""
     misses = 0
     has_unusable_job = False
     is_complete = True
 
-    for name, test in tests.items():
-        title = f"model, {name}"
+    for title, (test, model) in tests.items():
         try:
             failures = await test(_WithoutSplitting(model))
         except LlmUnavailable as error:

@@ -15,6 +15,7 @@ from parley.errors import LlmUnavailable
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
 from parley.llm.metered import MeteredModel, UsageLedger, UsageMeter
+from parley.llm.model import name_current_model
 from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -29,7 +30,7 @@ _calls: set[asyncio.Task[Any]] = set()
 def meter_and_cache(client: ChatModel, settings: Settings, ledger: UsageLedger) -> ChatModel:
     """Wrap an LLM client for `Job.run`, to record usage, keep budgets and cache answers."""
     metered = MeteredModel(client, UsageMeter(ledger))
-    return CachedModel(metered, ledger, f"{settings.llm_name} {settings.model.thinking}")
+    return CachedModel(metered, ledger, lambda: f"{name_current_model(settings)} {settings.model.thinking}")
 
 
 class _PromptErased(Exception):
@@ -40,12 +41,16 @@ class _PromptErased(Exception):
 
 
 class CachedModel:
-    """A `ChatModel` with a separate cache for each person, which `parley.llm.answers` uses."""
+    """A `ChatModel` with a separate cache for each person, which `parley.llm.answers` uses.
 
-    def __init__(self, model: ChatModel, ledger: UsageLedger, name: str) -> None:
+    Args:
+        name_model: Names the model that would be asked now, so that no answer passes for another model's.
+    """
+
+    def __init__(self, model: ChatModel, ledger: UsageLedger, name_model: Callable[[], str]) -> None:
         self.uncached = model
         self._ledger = ledger
-        self._name = name
+        self._name_model = name_model
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the response without caching it, because it is not known to be usable."""
@@ -75,7 +80,7 @@ class CachedModel:
             _, result = await request()
             return result
 
-        prompt = [self._name, [message.model_dump() for message in messages], get_json_schema(schema)]
+        prompt = [self._name_model(), [message.model_dump() for message in messages], get_json_schema(schema)]
         key = hashlib.sha256(json.dumps(prompt).encode()).hexdigest()
 
         abandoned = asyncio.Future[None]()

@@ -17,6 +17,9 @@ from parley.system.concurrency import bind_variable
 
 PROGRAM_PREFIX = "program:"
 
+CURRENT_JOB = ContextVar[str | None]("llm_job", default=None)
+"""The name of the `Job` that is running, which selects the model."""
+
 _DEADLINE = ContextVar[float | None]("llm_deadline", default=None)
 _CALLER_LEFT = ContextVar[asyncio.Event | None]("caller_left", default=None)
 

@@ -5,8 +5,9 @@ from dataclasses import KW_ONLY, dataclass
 from typing import Concatenate
 
 from parley.llm.cached import CachedModel
-from parley.llm.cause import wait_for_llm
+from parley.llm.cause import CURRENT_JOB, wait_for_llm
 from parley.ports import ChatModel
+from parley.system.concurrency import bind_variable
 
 type AbilityTest = Callable[[ChatModel], Awaitable[list[str]]]
 """Runs cases with known answers, and describes each that the model gets wrong. Raises `LlmError`."""
@@ -17,7 +18,7 @@ class Job[**P, R]:
     """A function that asks an LLM, with parameters `P` and result `R`.
 
     Attributes:
-        name: Shown by `parley doctor`. Jobs of the same name share one ability test.
+        name: Its key in `JOB_MODELS`, and what the operator calls it. Jobs of one name share a model and a test.
         llm: Takes the model first. Raises `LlmError` if the model fails or its output is unusable.
         test: Run by `parley doctor`.
         cached: Store responses with the person's data and reuse them. Set it to False if a response can be about
@@ -39,4 +40,5 @@ class Job[**P, R]:
         """
         if isinstance(model, CachedModel) and not self.cached:
             model = model.uncached
-        return await wait_for_llm(self.llm(model, *args, **kwargs))
+        with bind_variable(CURRENT_JOB, self.name):
+            return await wait_for_llm(self.llm(model, *args, **kwargs))

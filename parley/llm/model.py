@@ -1,10 +1,10 @@
-"""The `ChatModel` implementation, which turns to a smaller model while the main one is unavailable."""
+"""The `ChatModel` implementation, which sends each job's calls to its model, or to one that may stand in for that."""
 
 from collections.abc import AsyncGenerator, Sequence
-from contextlib import aclosing
-from typing import Self
+from contextlib import aclosing, suppress
 
 from parley.errors import LlmUnavailable
+from parley.llm.cause import CURRENT_JOB
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
@@ -12,38 +12,31 @@ from parley.llm.traffic import LlmState
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
-from parley.settings.model_choice import choose_beside
+
+
+def name_current_model(settings: Settings) -> str:
+    """Return the name of the model that does the running job."""
+    return settings.get_llm(CURRENT_JOB.get()).name
 
 
 class ProviderModel:
-    """The configured LLM. `smaller` gets the calls for which `main` is unavailable after its retries."""
+    """The configured LLMs, each with its own queue. A call moves on if its model is unavailable after its retries.
 
-    def __init__(self, main: LlmEndpoint, smaller: LlmEndpoint | None = None) -> None:
-        self._main = main
-        self._smaller = smaller
+    Args:
+        store: Shares the queues with other processes.
+    """
 
-    @classmethod
-    def from_settings(cls, settings: Settings, store: TrafficStore | None = None) -> Self:
-        """Build the model that the settings select. `store` shares its queue with other processes.
-
-        Raises:
-            ValueError: They select none.
-        """
-        choice = settings.require_llm()
-        main = LlmEndpoint(choice, settings, store)
-        if settings.model.smaller is None:
-            return cls(main)
-        smaller = choose_beside(choice, settings.model.smaller, settings.provider_accounts)
-        return cls(main, LlmEndpoint(smaller, settings, store))
+    def __init__(self, settings: Settings, store: TrafficStore | None = None) -> None:
+        self._settings = settings
+        self._endpoints = {choice: LlmEndpoint(choice, settings, store) for choice in settings.llms}
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the complete, unchecked response. Raises `LlmError`."""
-        try:
-            return await self._main.complete(messages, schema=schema)
-        except LlmUnavailable:
-            if self._smaller is None:
-                raise
-            return await self._smaller.complete(messages, schema=schema)
+        *preferred, last = self._list_endpoints()
+        for endpoint in preferred:
+            with suppress(LlmUnavailable):
+                return await endpoint.complete(messages, schema=schema)
+        return await last.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the response in pieces.
@@ -51,26 +44,31 @@ class ProviderModel:
         Raises:
             LlmError: All endpoints failed, or the stream broke after its first piece and so cannot be retried.
         """
+        endpoints = self._list_endpoints()
         has_yielded = False
-        try:
-            async with aclosing(self._main.stream(messages)) as pieces:
-                async for piece in pieces:
-                    has_yielded = True
-                    yield piece
-        except LlmUnavailable:
-            if has_yielded or self._smaller is None:
-                raise
-            async with aclosing(self._smaller.stream(messages)) as pieces:
-                async for piece in pieces:
-                    yield piece
+        for endpoint in endpoints:
+            try:
+                async with aclosing(endpoint.stream(messages)) as pieces:
+                    async for piece in pieces:
+                        has_yielded = True
+                        yield piece
+                return
+            except LlmUnavailable:
+                if has_yielded or endpoint is endpoints[-1]:
+                    raise
 
     async def read_state(self, meter: UsageMeter | None = None) -> LlmState:
-        """Return the state of the main model, or of the smaller model while that is down. `meter` counts probes."""
-        state = await self._main.read_state(meter)
-        return await self._smaller.read_state(meter) if self._smaller and state.status == "down" else state
+        """Return the state of the strong model, which can do any job, with the calls of all. `meter` counts probes."""
+        states = [await endpoint.read_state(meter) for endpoint in self._endpoints.values()]
+        return states[0].replace(
+            waiting=sum(state.waiting for state in states), running=sum(state.running for state in states)
+        )
 
     async def close(self) -> None:
         """Close the connections of all endpoints."""
-        await self._main.aclose()
-        if self._smaller:
-            await self._smaller.aclose()
+        for endpoint in self._endpoints.values():
+            await endpoint.aclose()
+
+    def _list_endpoints(self) -> list[LlmEndpoint]:
+        """Return the endpoints that may do the running job, in the order in which they are tried."""
+        return [self._endpoints[choice] for choice in self._settings.list_llms(CURRENT_JOB.get())]

@@ -1,16 +1,29 @@
 """List prices, from the table that the `genai-prices` package ships. Nothing is downloaded."""
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from parley.cost import Cost
 from parley.settings import Settings
-from parley.settings.model_choice import ModelChoice, choose_beside
+from parley.settings.groups import FAST_MODELS
+from parley.settings.model_choice import ModelChoice
 
 if TYPE_CHECKING:
     from genai_prices import Usage
     from pydantic_ai.usage import RequestUsage
 
 _USUAL_TOKENS = 1_000  # Some providers charge more per token for a very long prompt.
+
+# The tokens of each job, from `python -m evals debate-cost`: a first and a later pass of four twins with 400 entries.
+_DECISION = {
+    "parse": Cost(tokens_read=3_000, tokens_written=200),
+    "speak": Cost(tokens_read=50_000, tokens_written=1_000),
+    "discretion": Cost(tokens_read=60_000, tokens_written=500),
+    "mediate": Cost(tokens_read=20_000, tokens_written=3_000),
+    "judge": Cost(tokens_read=90_000, tokens_written=2_000),
+}
+# What an upload's own estimate gives for 100,000 messages of 140 characters. A test compares the two.
+_IMPORT = {"extract": Cost(tokens_read=5_400_000, tokens_written=1_050_000)}
 
 
 def price_request(model: ModelChoice, usage: "Usage | RequestUsage") -> float | None:
@@ -36,16 +49,49 @@ def estimate_dollars(model: ModelChoice, cost: Cost) -> float | None:
     return (cost.tokens_read * read + cost.tokens_written * written) / _USUAL_TOKENS
 
 
+def describe_models(settings: Settings) -> str:
+    """Tell the operator which model does which jobs, and what a decision and an import cost at list prices.
+
+    Raises:
+        ValueError: No LLM is configured.
+    """
+    strong = settings.require_llm()
+    fast_jobs = [job for job in settings.model.fast_jobs if settings.get_llm(job) != strong]
+    text = f"{strong.name} does every job."
+    if fast_jobs:
+        text = (
+            f"{settings.get_llm(fast_jobs[0]).name} does the jobs {', '.join(fast_jobs)}, and {strong.name} the rest."
+        )
+
+    decision = _estimate_work(settings, _DECISION)
+    history = _estimate_work(settings, _IMPORT)
+    if decision is None or history is None:
+        return f"{text} The list price is unknown."
+    text += f" Estimates: ${decision:.2f} for a decision of four people, ${history:.2f} to import 100,000 messages."
+    if settings.model.dollars_per_month is None:
+        decisions = settings.model.server_tokens_per_day / sum(_DECISION.values(), Cost()).tokens
+        imports = settings.model.server_import_tokens_per_day / _IMPORT["extract"].tokens
+        daily = decisions * decision + imports * history
+        text += f" The budgets allow about ${daily:,.0f} a day, unless PARLEY_MODEL__DOLLARS_PER_MONTH sets a cap."
+    if settings.model.name is None and strong.provider in FAST_MODELS:
+        text += f" PARLEY_MODEL__NAME={FAST_MODELS[strong.provider]} costs far less, but its quality is unmeasured."
+    return text
+
+
+def _estimate_work(settings: Settings, work: Mapping[str, Cost]) -> float | None:
+    """Return the price of some tokens by job, each on that job's model. None if a price is unknown."""
+    prices = [estimate_dollars(settings.get_llm(job), cost) for job, cost in work.items()]
+    return None if None in prices else sum(filter(None, prices))
+
+
 def explain_unpriced_cap(settings: Settings) -> str | None:
     """Return a warning if a monthly cap is set, but cannot count the calls of a model whose price is unknown."""
-    if settings.model.dollars_per_month is None or settings.llm is None:
+    if settings.model.dollars_per_month is None:
         return None
 
-    models = [settings.llm]
-    if settings.model.smaller:
-        models.append(choose_beside(settings.llm, settings.model.smaller, settings.provider_accounts))
-    for model in models:
-        if estimate_dollars(model, Cost()) is None:
+    for model in settings.llms:
+        states_cost = model.provider == "openrouter"
+        if not states_cost and estimate_dollars(model, Cost()) is None:
             return (
                 f"PARLEY_MODEL__DOLLARS_PER_MONTH cannot limit {model.name}, because its price is unknown. "
                 "Set a limit at your provider, or lower the daily budgets in tokens."

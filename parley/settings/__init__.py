@@ -19,6 +19,7 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 from parley.clock import FixedClock, SystemClock
 from parley.invalid_input import describe_failure
 from parley.settings.groups import (
+    JOB_MODELS,
     AuthSettings,
     BotSettings,
     CalendarSettings,
@@ -41,7 +42,7 @@ from parley.settings.groups import (
     WebhookSettings,
     WebsiteSettings,
 )
-from parley.settings.model_choice import NO_LLM, ModelChoice, ProviderAccount, choose_model
+from parley.settings.model_choice import NO_LLM, ModelChoice, ProviderAccount, choose_beside, choose_fast, choose_model
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Path.home() / ".local/share/parley"
@@ -197,12 +198,12 @@ class Settings(BaseSettings):
 
     @property
     def llm(self) -> ModelChoice | None:
-        """The selected LLM, or None in offline mode."""
+        """The strong or only LLM, or None in offline mode."""
         return choose_model(self.model, self.provider_accounts)
 
     @property
     def llm_name(self) -> str | None:
-        """The selected LLM's name, or None in offline mode."""
+        """The strong or only LLM's name, or None in offline mode."""
         return self.llm.name if self.llm else None
 
     def require_llm(self) -> ModelChoice:
@@ -210,6 +211,29 @@ class Settings(BaseSettings):
         if self.llm is None:
             raise ValueError(NO_LLM)
         return self.llm
+
+    def list_llms(self, job: str | None) -> list[ModelChoice]:
+        """Return the model that does a job, and then those that stand in for it. Raises ValueError without an LLM.
+
+        Nothing smaller ever stands in for a job whose default is the strong model, or for a call outside any job.
+        """
+        strong = self.require_llm()
+        models = [strong]
+        if job in self.model.fast_jobs:
+            models.insert(0, choose_fast(strong, self.model, self.provider_accounts))
+        if self.model.smaller and JOB_MODELS.get(job or "") == "fast":
+            models.append(choose_beside(strong, self.model.smaller, self.provider_accounts))
+        return list(dict.fromkeys(models))
+
+    def get_llm(self, job: str | None) -> ModelChoice:
+        """Return the model that does a job. Raises ValueError without an LLM."""
+        return self.list_llms(job)[0]
+
+    @property
+    def llms(self) -> list[ModelChoice]:
+        """Every model that can be asked, with the strong one first. It is empty in offline mode."""
+        jobs = [None, *JOB_MODELS] if self.has_model else []
+        return list(dict.fromkeys(model for job in jobs for model in self.list_llms(job)))
 
     @property
     def has_model(self) -> bool:

@@ -9,14 +9,27 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import urljoin
 
-from pydantic import Field, SecretStr, model_validator
+from pydantic import Field, SecretStr, field_validator, model_validator
 
 from parley.records import Value
 
 type Thinking = Literal["off", "low", "medium", "high"]
 
-DEFAULT_MODELS = {"openai": "gpt-6-luna", "anthropic": "claude-haiku-5-5", "google": "gemini-3.5-flash-lite"}
-"""The current, inexpensive model that each provider's key selects."""
+STRONG_MODELS = {"openai": "gpt-6.2-sol", "anthropic": "claude-sonnet-5-6", "google": "gemini-4-neon"}
+"""The model that each provider's key selects. It is of the class that the published results assume."""
+FAST_MODELS = {"openai": "gpt-6-luna", "anthropic": "claude-haiku-5-5", "google": "gemini-3.5-flash-lite"}
+"""The inexpensive model that the key selects beside it."""
+JOB_MODELS = {
+    "extract": "strong",  # finds hard limits and busy times, and decides who may hear what
+    "parse": "strong",  # writes the facts that vetoes rest on
+    "judge": "strong",  # vetoes, settles, and strikes what exposes a person
+    "discretion": "strong",  # rates whatever a twin would say to others
+    "mediate": "strong",  # writes for the group in sight of confidences
+    "answer": "strong",  # reads commands to forget, hide or share
+    "speak": "fast",  # sees only what the group may hear, and `discretion` rates its words
+    "assist": "fast",  # searches, summaries and suggestions, which bind nobody
+}
+"""The default model for each `Job.name`. The strong one's jobs guard privacy, vetoes or settling."""
 EVIDENCE_TOKENS = 14_000
 MAX_REPLICA_REQUESTS = 1000  # that one API process serves at once
 EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
@@ -83,10 +96,23 @@ class S3Settings(SettingsGroup):
 class ModelSettings(SettingsGroup):
     """The LLM. One of the keys above is enough. Without any, the operator can connect one on the page."""
 
-    name: str | None = Field(None, description="provider:model, or a model at the base URL; empty: chosen by the key")
+    name: str | None = Field(
+        None,
+        description="provider:model, or a model at the base URL. Alone, it does every job. Empty: the key picks a "
+        "strong and a fast model. With OpenAI's, a decision then costs about $0.40, and importing 100,000 messages "
+        "$21. gpt-6-luna does both for a twentieth of that, at a quality that nobody has measured",
+    )
+    fast: str | None = Field(
+        None, description="A cheaper model for the fast jobs. While it is down, the first does them"
+    )
+    jobs: str = Field(
+        "",
+        description="Moves jobs to the other model, as in extract=fast,speak=strong. The defaults are "
+        + ", ".join(map("=".join, JOB_MODELS.items())),
+    )
     base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Its address, if not the provider's own")
     api_key: SecretStr | None = Field(None, description="Its key, if not in the provider's own variable")
-    smaller: str | None = Field(None, description="Model that gets the calls for which the first is unavailable")
+    smaller: str | None = Field(None, description="Last resort for speak and assist; no other job falls back to it")
     thinking: Thinking | None = Field(
         None, description="How much it thinks: off, low, medium or high. By default low, or what your own server does"
     )
@@ -108,14 +134,35 @@ class ModelSettings(SettingsGroup):
     import_tokens_per_day: int = Field(
         15_000_000,
         ge=1,
-        description="Tokens per UTC day for one person's imports; 100,000 messages need about 5 million",
+        description="Tokens per UTC day for one person's imports; 100,000 messages need about 6.5 million",
     )
     server_import_tokens_per_day: int = Field(
         100_000_000, ge=1, description="Tokens per UTC day for everybody's imports"
     )
     dollars_per_month: float | None = Field(
-        None, gt=0, description="Cap on all LLM calls per UTC month, in US dollars at list prices; empty: none"
+        None, gt=0, description="Cap on all LLM calls per UTC month, in US dollars; empty: none"
     )
+
+    @field_validator("jobs")
+    @classmethod
+    def _require_known_jobs(cls, jobs: str) -> str:
+        """Reject a move that names no job or no model."""
+        for job, model in _split_moves(jobs).items():
+            if job not in JOB_MODELS or model not in ("strong", "fast"):
+                raise ValueError(f"Write JOB=strong or JOB=fast, with commas. The jobs are {', '.join(JOB_MODELS)}.")
+        return jobs
+
+    @property
+    def fast_jobs(self) -> list[str]:
+        """The names of the jobs that the fast model does, if there is one."""
+        models = JOB_MODELS | _split_moves(self.jobs)
+        return [job for job, model in models.items() if model == "fast"]
+
+
+def _split_moves(jobs: str) -> dict[str, str]:
+    """Turn "extract=fast, speak=strong" into the model of each job."""
+    moves = [move.partition("=") for move in jobs.lower().split(",") if move.strip()]
+    return {job.strip(): model.strip() for job, _, model in moves}
 
 
 class EmbeddingSettings(SettingsGroup):
@@ -236,7 +283,7 @@ class GeminiSettings(SettingsGroup):
     """Entity extraction with Gemini, enabled by GEMINI_API_KEY or a base URL."""
 
     base_url: str | None = Field(None, description="Gemini-compatible endpoint; empty: Google's")
-    model: str = Field(DEFAULT_MODELS["google"], description="Model name")
+    model: str = Field(FAST_MODELS["google"], description="Model name")
 
 
 class TwitterSettings(SettingsGroup):

@@ -2,20 +2,22 @@
 
 from collections.abc import Mapping
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from pydantic import SecretStr
 
-from parley.settings.groups import DEFAULT_MODELS, ModelSettings
+from parley.settings.groups import FAST_MODELS, STRONG_MODELS, ModelSettings
 
 LLM_VARIABLES = (
     *("OPENAI_", "ANTHROPIC_", "GEMINI_", "GOOGLE_API_KEY"),
-    *("PARLEY_MODEL__NAME", "PARLEY_MODEL__BASE_URL", "PARLEY_MODEL__API_KEY"),
+    *("PARLEY_MODEL__NAME", "PARLEY_MODEL__FAST", "PARLEY_MODEL__BASE_URL", "PARLEY_MODEL__API_KEY"),
 )
 """The prefixes of the environment variables that select an LLM."""
 NO_LLM = "This needs an LLM. Set OPENAI_API_KEY, ANTHROPIC_API_KEY or GEMINI_API_KEY, or OPENAI_BASE_URL for another."
 
 # Beside a base URL, any other word before a colon is part of the name, as in Ollama's "mistral:7b".
-_PROVIDERS_AT_A_URL = (*DEFAULT_MODELS, "openai-chat", "deepseek", "ollama", "openrouter", "vllm")
+_PROVIDERS_AT_A_URL = (*STRONG_MODELS, "openai-chat", "deepseek", "ollama", "openrouter", "vllm")
+_OPENROUTER_HOSTS = ("openrouter.ai", "eu.openrouter.ai", "us.openrouter.ai")
 
 
 class ProviderAccount(NamedTuple):
@@ -34,7 +36,7 @@ class ModelChoice(NamedTuple):
 
 
 def choose_model(settings: ModelSettings, accounts: Mapping[str, ProviderAccount]) -> ModelChoice | None:
-    """Return the selected model, or None for offline mode.
+    """Return the strong or only model, or None for offline mode.
 
     A name's `provider:` decides first, then a base URL, then the first provider with a key.
 
@@ -53,7 +55,16 @@ def choose_model(settings: ModelSettings, accounts: Mapping[str, ProviderAccount
     if provider is None and settings.base_url:  # OpenAI's key must not go to somebody else's address.
         known = ProviderAccount()
     account = ProviderAccount(settings.base_url or known.base_url, settings.api_key or known.api_key)
-    return ModelChoice(provider, name or DEFAULT_MODELS.get(provider or "openai", ""), account)
+    if provider is None and name and urlsplit(account.base_url or "").hostname in _OPENROUTER_HOSTS:
+        provider = "openrouter"  # Only its own client reads what a request has cost.
+    return ModelChoice(provider, name or STRONG_MODELS.get(provider or "openai", ""), account)
+
+
+def choose_fast(strong: ModelChoice, settings: ModelSettings, accounts: Mapping[str, ProviderAccount]) -> ModelChoice:
+    """Return the model for the fast jobs. That is `strong` itself if the operator has named only that."""
+    default = None if settings.name else FAST_MODELS.get(strong.provider or "openai")
+    name = settings.fast or default
+    return choose_beside(strong, name, accounts) if name else strong
 
 
 def choose_beside(main: ModelChoice, name: str, accounts: Mapping[str, ProviderAccount]) -> ModelChoice:

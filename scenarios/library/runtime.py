@@ -5,7 +5,7 @@ import threading
 from collections.abc import Coroutine, Generator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from functools import cache
+from functools import cache, partial
 from typing import Any, cast
 
 from memory.encoders.caching import CachingEmbedder
@@ -14,7 +14,7 @@ from parley.cost import Cost
 from parley.identity import new_transaction
 from parley.llm.cached import CachedModel
 from parley.llm.metered import UsageLedger
-from parley.llm.model import ProviderModel
+from parley.llm.model import ProviderModel, name_current_model
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.concurrency import bind_variable
@@ -50,16 +50,19 @@ def load_embedder(settings: Settings) -> Embedder:
 @cache
 def _load_provider(settings: Settings) -> ChatModel:
     """Return the LLM's client. Twins with equal settings share it, and so its rate limits."""
-    return ProviderModel.from_settings(settings)
+    return ProviderModel(settings)
 
 
 def build_model(settings: Settings, own: ChatModel | None = None) -> ChatModel | None:
     """Return the LLM for one twin or room: the caller's `own`, or else the configured one, if any."""
     if own:  # Its name is unique, because another twin's model may answer the same prompt differently.
-        return CachedModel(own, cast(UsageLedger, _RoomLedger()), new_transaction())
+        name = new_transaction()
+        return CachedModel(own, cast(UsageLedger, _RoomLedger()), lambda: name)
     if settings.llm is None:
         return None
-    return CachedModel(_load_provider(settings), cast(UsageLedger, _RoomLedger()), settings.llm.name)
+    return CachedModel(
+        _load_provider(settings), cast(UsageLedger, _RoomLedger()), partial(name_current_model, settings)
+    )
 
 
 @contextmanager

@@ -16,11 +16,13 @@ from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
 from ingestion.extraction.prompts import SYSTEM_PROMPT
 from memory.journal.uploads import DailyText, FileRecord
 from parley.cost import Cost
+from parley.llm.prices import estimate_dollars
 from parley.llm.type_notation import describe_schema
 from serving.api.schema import Schema
 from serving.composition import Adapters
 from serving.llm_connection import ActiveLlm
 
+_JOB = "extract"
 _PERIOD_DAYS = (30, 91, 365, 3 * 365)
 
 _CHARS_PER_TOKEN = 4
@@ -90,7 +92,8 @@ class Estimator:
             starts.add(chosen)
 
         periods = [self._estimate(days, since) for since in (None, *sorted(starts))]
-        return ReadingEstimate(model=self.llm.name, periods=periods, tokens_left_today=self.allowance_left)
+        model = self.llm.name and self.llm.settings.get_llm(_JOB).name
+        return ReadingEstimate(model=model, periods=periods, tokens_left_today=self.allowance_left)
 
     def estimate_progress(self, files: Sequence[FileRecord], waiting: Sequence[DailyText], held: int) -> ImportProgress:
         """Return the stage of an unfinished upload, and what it needs for its `waiting` text and `held` entries."""
@@ -140,7 +143,7 @@ class Estimator:
             since=since,
             texts=texts,
             tokens=cost.tokens,
-            cost=self.llm.compute_dollars(cost),
+            cost=estimate_dollars(self.llm.settings.get_llm(_JOB), cost),
             seconds=max(rounds * _S_PER_REQUEST, round(least_minutes * 60)),
             extra_days=math.ceil(max(0, cost.tokens - self.allowance_left) / allowance),
         )

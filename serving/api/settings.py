@@ -7,8 +7,9 @@ from pydantic import ConfigDict, Field, HttpUrl, field_validator
 
 from memory.accounts.accounts import AccountPolicy
 from parley.errors import RequestError
+from parley.llm.prices import describe_models
 from parley.settings import Settings
-from parley.settings.groups import DEFAULT_MODELS, Thinking
+from parley.settings.groups import FAST_MODELS, STRONG_MODELS, Thinking
 from serving.api.operation import operation, route
 from serving.api.schema import Credential, Schema
 from serving.auth.access import Access
@@ -29,6 +30,12 @@ class LlmIn(Schema):
     base_url: HttpUrl | None = Field(None, description="An OpenAI-compatible address, or another for the provider.")
     name: str = Field(
         min_length=1, max_length=200, pattern=r"^[ -~]+$", description="`provider:model`, or its name at `base_url`."
+    )
+    fast: str | None = Field(
+        None,
+        max_length=200,
+        pattern=r"^[ -~]+$",
+        description="A cheaper model for the fast jobs. Null: `name` does all.",
     )
     api_key: Credential | None = Field(
         None, repr=False, description="If omitted, the stored key is kept, unless the provider or address changes."
@@ -60,9 +67,12 @@ class LlmOut(Schema):
     )
     base_url: str | None = Field(description="Only for a stored connection.")
     name: str | None
+    fast: str | None = Field(description="Null unless the operator has named one.")
+    summary: str | None = Field(description="Which model does which jobs, and what a decision and an import cost.")
     has_key: bool
     thinking: Thinking | None
-    default_models: dict[str, str] = Field(description="A current, inexpensive model of each provider.")
+    default_models: dict[str, str] = Field(description="A current, strong model of each provider.")
+    default_fast_models: dict[str, str] = Field(description="An inexpensive one beside it.")
 
 
 class FindingOut(Schema):
@@ -146,9 +156,12 @@ async def _describe_llm(services: Services) -> LlmOut:
         source=llm.source,
         base_url=None if llm.source == "environment" else llm.settings.model.base_url,
         name=llm.name and (llm.settings.model.name or llm.name),
+        fast=llm.settings.model.fast,
+        summary=llm.name and describe_models(llm.settings),
         has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
         thinking=llm.settings.model.thinking,
-        default_models=DEFAULT_MODELS,
+        default_models=STRONG_MODELS,
+        default_fast_models=FAST_MODELS,
     )
 
 
@@ -160,7 +173,9 @@ async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
     await services.adapters.llm.refresh()
     _require_editable(services.settings)
     base_url = str(body.base_url).rstrip("/") if body.base_url else None
-    connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
+    connection = LlmConnection(
+        name=body.name, fast=body.fast, base_url=base_url, api_key=body.api_key, thinking=body.thinking
+    )
 
     old = services.adapters.llm.settings.llm
     new = connection.apply(services.settings).llm

@@ -38,6 +38,7 @@ def serve(
     as_json: Json = False,
 ) -> None:
     """Start the server in the background and print its address."""
+    from parley.llm.prices import describe_models
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
     from serving.runtime.funnel import WHAT_TAILSCALE_SEES, find_funnel_url
@@ -63,6 +64,8 @@ def serve(
     ]
     if notice := write_link_notice(settings, url):
         lines.insert(1, notice)
+    if settings.has_model:
+        lines.append(describe_models(settings))
     if dashboard := find_dashboard(settings):
         token_file = settings.folder / RAY_TOKEN_FILE
         result |= {"ray_dashboard": dashboard, "ray_token_file": token_file}

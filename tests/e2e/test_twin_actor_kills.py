@@ -39,7 +39,7 @@ def actor_server(
     model: ScriptedEndpoint, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[RunningServer]:
     settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_MEMORY_MB": "400"}  # for two actors
-    settings |= NO_ENTITIES | NO_COMPACTION | model.environment
+    settings |= NO_ENTITIES | NO_COMPACTION | model.environment | {"PARLEY_MODEL__FAST": "quick"}
     settings |= {"OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url, "OTEL_BSP_SCHEDULE_DELAY": "200"}
     with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
         yield server
@@ -88,6 +88,8 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
 
     resume.set()
     state = api.wait_for_result(room)
+    assert all(model.models[schema] == {"quick"} for schema in ("Position", "DebateReply"))
+    assert all(model.models[schema] == {"scripted"} for schema in ("Chances", "Judgements", "MediatorText"))
     assert get_winner(state) == "Sushi"
     assert sorted(message["author"] for message in state["conversation"] if message["kind"] == "position") == [ANA, BEN]
     api.wait_for_projections()

@@ -198,6 +198,7 @@ _OPENAI_ERRORS = {
 }
 _OPENAI_EFFORTS: Mapping[str, Sequence[str]] = {
     "gpt-6-luna": ("none", *_LEVELS, "xhigh", "max"),  # Pydantic AI's profile
+    "gpt-6.2-sol": (*_LEVELS, "xhigh", "max"),  # Pydantic AI's profile
     "gpt-6-astra": (*_LEVELS, "xhigh", "max"),  # BerriAI/litellm-docs#1173
     "gpt-5.6-luna": ("none", *_LEVELS, "xhigh", "max"),  # openai/codex#46915
     "gpt-4.1-mini": (),  # SDK, `Reasoning`: for reasoning models only
@@ -440,6 +441,36 @@ class Generic(_ChatCompletions):
             yield f'"{prompt.model}" does not support thinking'
 
 
+class Kimi(_ChatCompletions):
+    """It states its cache hits beside the totals: earendil-works/pi#8075."""
+
+    @override
+    def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
+        yield from ()
+
+    @override
+    def _count(self, output: Output) -> Json:
+        return {**super()._count(output), "prompt_tokens_details": None, "cached_tokens": output.cached}
+
+
+class OpenRouter(_ChatCompletions):
+    """It adds its `bill` to the usage, as in its guide "Usage Accounting"."""
+
+    bill: Json
+
+    @override
+    def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
+        yield from ()
+
+    @override
+    def _render(self, body: Json, prompt: Prompt, output: Output) -> Json:
+        return {**super()._render(body, prompt, output), "provider": "Cerebras"}
+
+    @override
+    def _count(self, output: Output) -> Json:
+        return super()._count(output) | self.bill
+
+
 class GenericWithTotals(Generic):
     """A local server that repeats its usage in every chunk."""
 
@@ -564,6 +595,7 @@ def _google_error(status: int, name: str, message: str, *details: Json) -> Answe
 # The levels that a model accepts, its default first: ai.google.dev/gemini-api/docs/thinking, can1357/oh-my-pi#10543.
 _GEMINI_LEVELS = {
     "gemini-3.5-flash-lite": ("minimal", *_LEVELS),
+    "gemini-4-neon": ("medium", "low", "high", "xhigh"),  # Pydantic AI's profile
     "gemini-3.6-flash": ("medium", "minimal", "low", "high"),
     "gemini-3.7-flash": ("medium", "low", "high"),
 }

@@ -64,6 +64,8 @@ RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("QuestionOutput", "Who mows the lawn"): _CHORES,
     ("MediatorText", "Climbing hall"): _TEXT,
     ("Chances", "Anybody but Ben"): {"chances": _CHANCES},
+    ("Position", "night train"): {"sentences": ["I would like Porto, which has a night train."], "used": [1]},
+    ("WrittenSummary", "Leeds or Cardiff"): {"summary": "Ana is moving to Cardiff.", "citations": [1, 2]},
     ("ToolReply", "Look at the second"): {"calls": [{"name": "look", "arguments": {"candidate": 2}}]},
     ("DetectedCommand", "about my locker"): {"command": _FORGET},
     (None, "my locker number now"): "It is 120 [1, 2]. [no statement]",

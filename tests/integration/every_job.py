@@ -43,7 +43,7 @@ from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
+TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER, WRITE_POSITION, SUMMARISE)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -80,7 +80,7 @@ def write_right_answer(messages: list[dict[str, str]]) -> str:
 
 
 async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any], JobRun]:
-    """Return a run of each job that has no ability test. Each makes one request.
+    """Return a run of each job that has no ability test, and of two that have. Each makes one request.
 
     `aside` extends what people told their twins. Questions and released wordings do not have it.
     """

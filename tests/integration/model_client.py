@@ -27,7 +27,7 @@ async def connect_model(
         pause_scale=0,
         model=ModelSettings(name=name, smaller=smaller, retries=1, timeout_s=5),
     )
-    model = ProviderModel.from_settings(settings)
+    model = ProviderModel(settings)
     try:
         yield model
     finally:

@@ -17,7 +17,7 @@ from parley.errors import LlmError, LlmUnavailable, LlmUnusable
 from parley.llm.abilities import DoctorFinding, check_abilities
 from parley.llm.provider import ProviderClient
 from parley.settings import Settings
-from parley.settings.groups import DEFAULT_MODELS
+from parley.settings.groups import FAST_MODELS, JOB_MODELS, STRONG_MODELS
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from serving.doctor import check_llm, run_checks
 from tests.contracts.memories import make_memory
@@ -37,9 +37,44 @@ async def examine(**model: Any) -> dict[str, DoctorFinding]:
 
 async def test_a_good_model_passes_every_job() -> None:
     with ModelEndpoint(reply_rightly) as endpoint:
-        findings = await examine(base_url=endpoint.base_url)
-    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "discretion", "settling", "overall")
+        findings = await examine(base_url=endpoint.base_url, name="only")
+    checks = ("context length", *JOB_MODELS, "settling", "overall")
     assert {name: finding.status for name, finding in findings.items()} == dict.fromkeys(checks, "ok")
+
+
+@pytest.mark.parametrize(
+    ("jobs", "of_the_fast"),
+    [("", {"speak", "assist"}), ("judge=fast,speak=strong", {"judge", "settling", "assist"})],
+)
+async def test_each_model_is_tested_on_its_own_jobs(jobs: str, of_the_fast: set[str]) -> None:
+    def reply(request: Request) -> ChatReply:
+        return reply_rightly(request) if request.body["model"] == "big" else ChatReply("Nonsense.")
+
+    with ModelEndpoint(reply) as endpoint:
+        findings = await examine(base_url=endpoint.base_url, name="big", fast="small", jobs=jobs)
+    weak = {name.removeprefix("fast model, ") for name, finding in findings.items() if finding.status == "weak"}
+    passed = {name for name, finding in findings.items() if finding.status == "ok"}
+    assert weak == {"context length", *of_the_fast, "overall"}
+    assert passed == {"context length", *JOB_MODELS, "settling"} - of_the_fast
+
+
+async def test_a_fast_model_that_does_not_answer_is_named() -> None:
+    def reply(request: Request) -> Reply:
+        return reply_rightly(request) if request.body["model"] == "big" else ErrorReply(404, "No such model")
+
+    with ModelEndpoint(reply) as endpoint:
+        [finding] = (await examine(base_url=endpoint.base_url, name="big", fast="misspelt")).values()
+    assert (finding.status, "misspelt" in finding.detail) == ("failed", True)
+
+
+async def test_careless_speech_and_a_wrong_summary_are_noticed() -> None:
+    def reply(request: Request) -> ChatReply:
+        return ChatReply(reply_rightly(request).text.replace("like Porto", "like Oslo").replace("Cardiff", "Leeds"))
+
+    with ModelEndpoint(reply) as endpoint:
+        findings = await examine(base_url=endpoint.base_url, name="only")
+    assert findings["speak"].detail == "It left out what its person wants; gave away their fallback."
+    assert findings["assist"].status == "weak"
 
 
 @pytest.mark.parametrize(
@@ -57,7 +92,10 @@ async def test_a_model_that_is_too_sure_gets_a_warning(sure: int | None, thresho
         return reply_rightly(request)
 
     with ModelEndpoint(reply) as endpoint:
-        settings = {"model": {"retries": 0, "base_url": endpoint.base_url}, "room": {"sure_to_settle": threshold}}
+        settings = {
+            "model": {"retries": 0, "base_url": endpoint.base_url, "name": "only"},
+            "room": {"sure_to_settle": threshold},
+        }
         *_, settling, overall = [check async for check in check_llm(Settings.model_validate(settings))]
     assert warning in settling.detail
     assert (settling.status == "ok", overall.status) == (warning == "passed", "ok")
@@ -70,7 +108,7 @@ async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) 
     with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"})) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
         findings = await run_checks(Settings.model_validate(given))
-    assert [finding.status for finding in findings[-5:]] == ["weak"] * 5
+    assert {finding.status for finding in findings if finding.name.rpartition(", ")[2] in JOB_MODELS} == {"weak"}
     assert "too weak" in findings[-1].detail
 
 
@@ -117,14 +155,14 @@ async def test_neither_one_miss_nor_an_outage_is_weakness(outcome: list[str] | L
             raise outcome
         return outcome
 
-    assert [check.status async for check in check_abilities({"job": run_cases}, None)] == statuses
+    assert [check.status async for check in check_abilities({"job": (run_cases, None)})] == statuses
 
 
 async def test_an_endless_answer_fails_without_further_calls() -> None:
     """SmolLM3-3B repeats its statements until the output limit."""
     with ModelEndpoint([ChatReply("{", "length")]) as endpoint:
         async with connect_model(endpoint) as model:
-            job, _ = [check async for check in check_abilities({"extract": EXTRACT.test}, model)]
+            job, _ = [check async for check in check_abilities({"extract": (EXTRACT.test, model)})]
     assert job.status == "weak"
     assert "cut off" in job.detail
 
@@ -154,7 +192,7 @@ async def test_every_coming_shutdown_in_openais_sdk_is_reported() -> None:
 
 
 @pytest.mark.filterwarnings("ignore:.*is deprecated")
-@pytest.mark.parametrize("name", [*SHUTDOWNS, *map(":".join, DEFAULT_MODELS.items())])
+@pytest.mark.parametrize("name", [*SHUTDOWNS, *map(":".join, [*STRONG_MODELS.items(), *FAST_MODELS.items()])])
 async def test_an_announced_shutdown_is_reported_and_no_default_has_one(name: str) -> None:
     with ModelEndpoint([]) as gone:
         pass

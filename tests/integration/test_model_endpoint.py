@@ -3,7 +3,8 @@
 import pytest
 
 from parley.errors import LlmError, LlmUnavailable
-from parley.ports import ChatMessage
+from parley.llm.job import Job
+from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
 from tests.integration.model_client import HOSTED_MODEL, MESSAGES, connect_model
@@ -61,13 +62,20 @@ async def test_the_schema_is_only_in_the_prompt_and_roles_alternate() -> None:
     assert "dishes: string[]" in request.prompt
 
 
+async def list_pieces(model: ChatModel) -> list[str]:
+    return [piece async for piece in model.stream(MESSAGES)]
+
+
+STREAM = Job("assist", llm=list_pieces)
+
+
 async def test_a_stream_goes_to_the_smaller_model_only_before_its_first_piece() -> None:
     replies = script(ErrorReply(503), ErrorReply(503), ChatReply("Corn."), ChatReply("one two three", cut_after=2))
     with ModelEndpoint(replies) as endpoint:
         async with connect_model(endpoint, smaller="small-model", name=HOSTED_MODEL) as model:
-            assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
+            assert await STREAM.run(model) == ["Corn."]
             with pytest.raises(LlmUnavailable):
-                _ = [piece async for piece in model.stream(MESSAGES)]
+                await STREAM.run(model)
     assert [request.body["model"] for request in endpoint.requests] == [HOSTED_MODEL] * 2 + [
         "small-model",
         HOSTED_MODEL,
@@ -85,7 +93,7 @@ async def test_permanent_failure_uses_smaller_model() -> None:
     replies = script(*[ErrorReply(404, "The model does not exist")] * 2, ChatReply("Corn, says the small one."))
     with ModelEndpoint(replies) as endpoint:
         async with connect_model(endpoint, smaller="small-model") as model:
-            assert await model.complete(MESSAGES) == "Corn, says the small one."
+            assert await STREAM.run(model) == ["Corn, says the small one."]
     assert [request.body["model"] for request in endpoint.requests] == ["main-model", "main-model", "small-model"]
 
 

@@ -8,6 +8,7 @@ from importlib import import_module
 from itertools import combinations
 from pathlib import Path
 from typing import Any, NamedTuple
+from unittest.mock import patch
 
 import httpx
 import pytest
@@ -18,9 +19,12 @@ from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
 from parley.llm.model import ProviderModel
+from parley.llm.prices import estimate_dollars, price_request
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
+from parley.settings.groups import JOB_MODELS
+from parley.settings.model_choice import ModelChoice, ProviderAccount
 from serving.jobs import build_extractor
 from tests.fakes.providers import (
     KEY,
@@ -32,8 +36,10 @@ from tests.fakes.providers import (
     GenericWithTags,
     GenericWithTotals,
     Json,
+    Kimi,
     OpenAiChat,
     OpenAiResponses,
+    OpenRouter,
     Provider,
 )
 from tests.integration.every_job import TESTED_JOBS, JobRun, prepare_runs, write_right_answer
@@ -70,9 +76,15 @@ HOSTED = [
     Route(DeepSeek, "deepseek:deepseek-flash"),
     Route(OpenAiChat, "openai-chat:gpt-6-luna"),
 ]
+FAST = [
+    Route(OpenAiResponses, "openai:gpt-6-luna"),
+    Route(Anthropic, "anthropic:claude-haiku-5-5"),
+    Route(Gemini, "google:gemini-3.5-flash-lite"),
+]
 PROTOCOLS = [*HOSTED, LOCAL]
 AT_A_BASE_URL = [Route(OpenAiChat, "gpt-6-luna"), Route(DeepSeek, "deepseek-flash"), GEMINI_CHAT, TAGGED]
 OTHER_MODELS = [
+    *FAST,
     *(Route(OpenAiResponses, f"openai:{name}") for name in ("gpt-6-astra", "gpt-5.6-luna", "gpt-4.1-mini")),
     *(Route(OpenAiChat, name) for name in ("gpt-6-astra", "gpt-5.6-luna")),
     *(Route(Anthropic, f"anthropic:claude-{name}") for name in ("haiku-4-5", "sonnet-5-5", "sonnet-5-6")),
@@ -80,6 +92,8 @@ OTHER_MODELS = [
     *(Route(DeepSeek, name) for name in ("deepseek:deepseek-v4-pro", "deepseek-v4-pro")),
     Route(Generic, "ollama:qwen3:8b"),
 ]
+
+AT_MOONSHOT = ModelChoice(None, "kimi-k2.5", ProviderAccount("https://api.moonshot.ai/v1"))
 
 type Connect = Callable[..., tuple[Provider, ProviderModel]]
 type Runs = dict[Job[..., Any], JobRun]
@@ -101,7 +115,7 @@ async def connect(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Connect]:
             settings |= {"name": route.selector, "api_key": key}
         for name, value in {"base_url": server.api_url, "retries": 1, **settings}.items():
             monkeypatch.setenv(f"PARLEY_MODEL__{name.upper()}", str(value))
-        model = ProviderModel.from_settings(load_settings(pause_scale=0.01))
+        model = ProviderModel(load_settings(pause_scale=0.01))
         stack.push_async_callback(model.close)
         return server, model
 
@@ -153,6 +167,7 @@ def test_every_job_of_the_product_has_a_run(runs: Runs) -> None:
                 module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
                 declared.update(member for member in vars(module).values() if isinstance(member, Job))
     assert declared == {*TESTED_JOBS, *runs}
+    assert {job.name for job in (*TESTED_JOBS, *runs)} == {job.name for job in TESTED_JOBS} == set(JOB_MODELS)
 
 
 @pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL, ids=str)
@@ -205,7 +220,7 @@ async def test_every_level_of_thinking_is_accepted_with_an_output_limit(connect:
         assert [prompt.limit for prompt in server.prompts] == [8_000], level
 
 
-@pytest.mark.parametrize("route", [*HOSTED, Route(OpenAiChat, "gpt-6-luna")], ids=str)
+@pytest.mark.parametrize("route", [*FAST, *HOSTED[3:], Route(OpenAiChat, "gpt-6-luna")], ids=str)
 async def test_thinking_is_low_unless_it_is_turned_off(connect: Connect, route: Route) -> None:
     server, model = connect(route)
     await model.complete(QUESTION)
@@ -251,7 +266,39 @@ async def test_the_price_includes_thinking(connect: Connect, route: Route) -> No
     quick = await measure(model, streamed=False)
     assert thoughtful.dollars
     assert quick.dollars
-    assert 10 * quick.dollars < thoughtful.dollars < 0.01
+    assert 10 * quick.dollars < thoughtful.dollars < 0.02
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("name", ["openai/gpt-oss-120b", "new/unlisted"])
+@pytest.mark.parametrize(
+    ("bill", "dollars"),
+    [
+        ({"cost": 0.0036, "is_byok": False, "cost_details": {"upstream_inference_cost": 0.0036}}, 0.0036),
+        ({"cost": 0.0002, "is_byok": True, "cost_details": {"upstream_inference_cost": 0.004}}, 0.0042),
+        ({"cost": 0, "is_byok": True, "cost_details": {"upstream_inference_cost": 0.004}}, 0.004),
+        ({"cost": 0}, 0),
+    ],
+    ids=["credit", "own key", "own key without a fee", "free"],
+)
+async def test_openrouters_stated_cost_is_booked(
+    connect: Connect, name: str, bill: Json, dollars: float, streamed: bool
+) -> None:
+    server, model = connect(Route(OpenRouter, f"openrouter:{name}"))
+    assert isinstance(server, OpenRouter)
+    server.bill = bill
+    assert (await measure(model, streamed)).dollars == pytest.approx(dollars)
+
+
+@plain_and_streamed
+async def test_kimis_cache_hits_cost_less(connect: Connect, streamed: bool) -> None:
+    server, model = connect(Route(Kimi, "kimi-k2.5"))
+    server.cached_share = 0.8
+    with patch("parley.llm.provider.price_request", lambda _, usage: price_request(AT_MOONSHOT, usage)):
+        cost = await measure(model, streamed)
+    [billed] = server.outputs
+    assert cost.tokens_cached == billed.cached > 0
+    assert cost.dollars < estimate_dollars(AT_MOONSHOT, cost) * 0.9999
 
 
 @pytest.mark.parametrize("route", [*PROTOCOLS, TAGGED], ids=str)

@@ -59,4 +59,4 @@ async def _suggest_questions(model: ChatModel, description: str) -> SuggestedQue
 
 
 PARSE = Job("parse", llm=read_question, test=check_ability)
-SUGGEST_QUESTIONS = Job("parse", llm=_suggest_questions)
+SUGGEST_QUESTIONS = Job("assist", llm=_suggest_questions)

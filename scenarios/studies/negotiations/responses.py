@@ -41,8 +41,9 @@ class Responder(Protocol):
 
 
 def select_model(settings: Settings, name: str) -> Settings:
-    """Return the settings with the LLM of this name, for which no smaller one stands in."""
-    return settings.model_validate(dict(settings) | {"model": settings.model.replace(name=name, smaller=None)})
+    """Return the settings in which the LLM of this name does every job, and no other stands in."""
+    alone = settings.model.replace(name=name, fast=None, smaller=None)
+    return settings.model_validate(dict(settings) | {"model": alone})
 
 
 def save_value(file: Path, value: Value) -> None:
@@ -92,7 +93,7 @@ class ResponseCache:
 
     async def _send_and_save(self, request: StudyRequest, file: Path) -> SavedResponse:
         if request.model not in self._models:
-            self._models[request.model] = ProviderModel.from_settings(select_model(self._settings, request.model))
+            self._models[request.model] = ProviderModel(select_model(self._settings, request.model))
 
         costs: list[Cost] = []
         try:

@@ -12,16 +12,18 @@ const ANY_URL = "Any OpenAI-compatible URL";
 /** @type {Record<string, string>} */
 const CHECKS = {
   extract: "reading people’s text",
-  match: "judging options",
+  judge: "judging options",
   parse: "reading a question",
   answer: "answering",
-  debate: "debating",
-  review: "choosing what a twin may repeat",
+  mediate: "writing proposals",
+  discretion: "choosing what a twin may say",
+  speak: "speaking for a person",
+  assist: "summarising",
 };
 /** @type {Record<string, TagStyle>} */
 const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["failed", "bad"] };
 
-/** @typedef {{ base_url?: string | null, name?: string | null, has_key?: boolean }} Connection */
+/** @typedef {{ base_url?: string | null, name?: string | null, fast?: string | null, has_key?: boolean }} Connection */
 /** @typedef {(candidate?: Api.LlmIn) => Promise<Api.FindingOut>} TestModel Shows the findings, and returns the overall one. */
 
 /** @param {ViewContext} context */
@@ -45,7 +47,7 @@ export async function settingsView({ me, signal }) {
     fill(
       controls,
       settings
-        ? renderControls(settings.llm, load, test)
+        ? [settings.llm.summary && h("p", settings.llm.summary), ...renderControls(settings.llm, load, test)]
         : h("p", "Only the operator of this server can change the LLM."),
     );
     controller?.abort();
@@ -97,10 +99,10 @@ function renderControls(llm, onSaved, test) {
 }
 
 /** @param {Api.LlmOut} llm @returns {Record<string, Partial<Api.LlmIn>>} */
-const listPresets = ({ default_models }) => ({
-  OpenAI: { name: `openai:${default_models.openai}` },
-  Anthropic: { name: `anthropic:${default_models.anthropic}` },
-  Gemini: { name: `google:${default_models.google}` },
+const listPresets = ({ default_models: strong, default_fast_models: fast }) => ({
+  OpenAI: { name: `openai:${strong.openai}`, fast: fast.openai },
+  Anthropic: { name: `anthropic:${strong.anthropic}`, fast: fast.anthropic },
+  Gemini: { name: `google:${strong.google}`, fast: fast.google },
   Ollama: { base_url: "http://127.0.0.1:11434/v1" },
   [ANY_URL]: {},
 });
@@ -111,12 +113,14 @@ function renderForm(llm, onSaved, test) {
   const fields = {
     base_url: input("base_url", { type: "url" }),
     name: input("name", { required: true, autocapitalize: "none" }),
+    fast: input("fast", { autocapitalize: "none" }),
     api_key: input("api_key", { type: "password", autocomplete: "new-password" }),
   };
   /** @param {Connection} values */
-  const show = ({ base_url, name, has_key }) => {
+  const show = ({ base_url, name, fast, has_key }) => {
     fields.base_url.value = base_url ?? "";
     fields.name.value = name ?? "";
+    fields.fast.value = fast ?? "";
     fields.api_key.value = "";
     fields.api_key.placeholder = has_key ? "Leave empty to keep the stored key" : "";
   };
@@ -125,6 +129,7 @@ function renderForm(llm, onSaved, test) {
     const body = {
       base_url: data.get("base_url") || undefined,
       name: data.get("name"),
+      fast: data.get("fast") || undefined,
       api_key: data.get("api_key") || undefined,
       thinking: /** @type {Api.LlmIn["thinking"]} */ (data.get("thinking") || null),
     };
@@ -152,7 +157,16 @@ function renderForm(llm, onSaved, test) {
       "It will receive everybody’s messages, new imports and profiles.",
     ),
     field("API key", fields.api_key, "Stored encrypted and never shown again. Ollama needs none."),
-    field("Model name", fields.name, "Any provider:model, or its name on your own server."),
+    field(
+      "Model name",
+      fields.name,
+      "It guards privacy and limits. Any provider:model, or its name on your own server.",
+    ),
+    field(
+      "Fast model",
+      fields.fast,
+      "Optional, for twins’ speech and summaries. With OpenAI’s or Anthropic’s pair, a decision costs about $0.40, and importing 100,000 messages about $21. The fast model in both boxes costs a twentieth, but nobody has measured its quality.",
+    ),
     field("Address", fields.base_url, "Leave it empty for the provider’s own."),
     field(
       "Thinking",
@@ -173,10 +187,11 @@ const renderFindings = (findings) =>
     "ul.rows",
     { "aria-label": "Test results" },
     findings.map(({ name, status, detail }) => {
-      const check = name.replace("model, ", "");
+      const [model, check] = name.split(", ");
+      const title = capitalise(CHECKS[check] ?? check) + (model === "model" ? "" : ` (${model})`);
       return h(
         "li",
-        h(".spread", h("b", capitalise(CHECKS[check] ?? check)), tag(...STATUSES[status])),
+        h(".spread", h("b", title), tag(...STATUSES[status])),
         status !== "ok" && h("small", capitalise(detail)),
       );
     }),

@@ -1,6 +1,7 @@
 """The scripted LLM as a `ChatModel`, and behind a local OpenAI-compatible endpoint."""
 
 import json
+from collections import defaultdict
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from dataclasses import fields
 from typing import Any, override
@@ -102,6 +103,7 @@ class ScriptedEndpoint(ScriptedLlm, LocalEndpoint):
     def __init__(self, *scenarios: Scenario) -> None:
         ScriptedLlm.__init__(self, *scenarios)
         LocalEndpoint.__init__(self)
+        self.models = defaultdict[str | None, set[str]](set)  # that were asked, by the name of the schema
 
     @property
     @override
@@ -111,6 +113,7 @@ class ScriptedEndpoint(ScriptedLlm, LocalEndpoint):
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
         call = read_call(request)
+        self.models[find_schema_name(request)].add(request["model"])
         try:
             answer = self.write(call)
         except LlmUnavailable:

@@ -50,6 +50,6 @@ async def test_a_job_can_bypass_the_cache() -> None:
     async def get_model(model: ChatModel) -> ChatModel:
         return model
 
-    cached = CachedModel(fresh := Model("Fresh"), None, "model")
+    cached = CachedModel(fresh := Model("Fresh"), None, lambda: "model")
     assert await Job("echo", llm=get_model).run(cached) is cached
     assert await Job("echo", llm=get_model, cached=False).run(cached) is fresh

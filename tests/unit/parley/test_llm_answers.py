@@ -56,7 +56,7 @@ async def check_tools(model: ChatModel) -> list[str]:
 
 
 TESTS = {job.name: job.test for job in (EXTRACT, JUDGE, PARSE, ANSWER, PROPOSE)} | {"tools": check_tools}
-REQUESTS = {"extract": 1, "judge": 1, "parse": 2, "answer": 4, "debate": 1, "tools": 1}
+REQUESTS = {"extract": 1, "judge": 1, "parse": 2, "answer": 4, "mediate": 1, "tools": 1}
 
 
 class EditedModel:
@@ -134,7 +134,7 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("parse", "has a terrace", "lacks", "word for word"),
         ("parse", "2026-03-06", "Friday", "Friday"),
         ("parse", "1.5", "-1", "hours"),
-        ("debate", '"picks": ["Museum"]', '"ends": [9]', "no line of the plan with the number 9"),
+        ("mediate", '"picks": ["Museum"]', '"ends": [9]', "no line of the plan with the number 9"),
         ("tools", '"look"', '"shout"', "shout"),
         ("answer", "hold on to", "keep", "word for word"),
         ("answer", "[1, 2]", "[1, 9]", "[1, 9] is not"),
@@ -157,7 +157,7 @@ async def test_wrong_content_gets_one_repair_and_is_never_cached(
     stubborn = EditedModel(edit, edit)
     ledger = AsyncMock(**{"load_response.return_value": None})
     with bind_scope(twin="ana"), pytest.raises(LlmUnusable):
-        await TESTS[job](CachedModel(stubborn, ledger, "scripted"))
+        await TESTS[job](CachedModel(stubborn, ledger, lambda: "scripted"))
     assert len(stubborn.edited) == 2
     assert stubborn.edited[0] not in [call.args[-1] for call in ledger.save_response.await_args_list]
 
@@ -185,7 +185,7 @@ async def test_a_wrong_statement_gets_one_repair_and_is_never_cached(right: str,
     stubborn = EditedModel(edit)
     ledger = AsyncMock(**{"load_response.return_value": None})
     with bind_scope(twin="ana"):
-        await TESTS["extract"](CachedModel(stubborn, ledger, "scripted"))
+        await TESTS["extract"](CachedModel(stubborn, ledger, lambda: "scripted"))
     assert stubborn.requests == 2
     ledger.save_response.assert_not_awaited()
 

@@ -69,9 +69,9 @@ def provider(monkeypatch: pytest.MonkeyPatch) -> SimulatedProvider:
 
 
 def connect(store: MemoryTrafficStore | None = None, **settings: Any) -> list[ProviderModel]:
-    given = Settings(openai_base_url="http://llm", model=ModelSettings(**settings))
+    given = Settings(openai_base_url="http://llm", model=ModelSettings(name="only", **settings))
     store = store or MemoryTrafficStore()
-    return [ProviderModel.from_settings(given, store) for _ in range(2)]
+    return [ProviderModel(given, store) for _ in range(2)]
 
 
 def ask(
@@ -443,7 +443,7 @@ async def test_a_long_run_of_429s_only_delays_calls(provider: SimulatedProvider)
 @in_virtual_time
 async def test_a_cancelled_call_is_kept_if_it_was_sent(provider: SimulatedProvider) -> None:
     cache: Any = DictCache()
-    model = CachedModel(connect(concurrency=1)[0], cache, "model")
+    model = CachedModel(connect(concurrency=1)[0], cache, lambda: "model")
     calls = [ask(model, "sent"), ask(model, "queued")]
     await asyncio.sleep(1)
     for call in calls:
@@ -456,7 +456,7 @@ async def test_a_cancelled_call_is_kept_if_it_was_sent(provider: SimulatedProvid
 @in_virtual_time
 async def test_equal_requests_of_two_people_run_together(provider: SimulatedProvider) -> None:
     cache: Any = DictCache()
-    model = CachedModel(connect()[0], cache, "model")
+    model = CachedModel(connect()[0], cache, lambda: "model")
     await asyncio.gather(ask(model), ask(model), ask(model, payer="ben"))
     assert len(provider.requests) == 2
     assert read_clock() < 2 * provider.latency_s
@@ -478,7 +478,7 @@ async def test_an_endpoint_that_refuses_everything_is_down_until_a_probe_succeed
 @in_virtual_time
 async def test_a_waiting_request_is_not_sent_after_an_erasure(provider: SimulatedProvider) -> None:
     cache: Any = DictCache()
-    model = CachedModel(connect(concurrency=1)[0], cache, "model")
+    model = CachedModel(connect(concurrency=1)[0], cache, lambda: "model")
     first = ask(model, "first")
     erased = ask(model, "erased", payer="ben")
     other = ask(model, "other")

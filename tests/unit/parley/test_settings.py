@@ -7,7 +7,7 @@ import pytest
 from openai.types.shared import chat_model
 
 from parley.settings import load_settings
-from parley.settings.groups import DEFAULT_MODELS
+from parley.settings.groups import FAST_MODELS, STRONG_MODELS
 
 
 @pytest.mark.parametrize(
@@ -50,8 +50,9 @@ def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: p
     assert (settings.auth.issuer, settings.serve.port, settings.serve.hosts) == ("local", 81, "[fd00::1]:81")
 
 
-def test_the_sdk_knows_the_default_model_and_announces_no_shutdown() -> None:
+@pytest.mark.parametrize("name", [STRONG_MODELS["openai"], FAST_MODELS["openai"]])
+def test_the_sdk_knows_the_default_model_and_announces_no_shutdown(name: str) -> None:
     known, notices = inspect.getsource(chat_model).split("Deprecated values:")
-    default = f'"{DEFAULT_MODELS["openai"]}"'
+    default = f'"{name}"'
     assert default in known
     assert default not in notices

@@ -1,12 +1,14 @@
 """The tokens, price and time that an import is said to need."""
 
+import re
 from datetime import date, timedelta
 from unittest.mock import Mock
 
 import pytest
 
 from memory.journal.uploads import DailyText, FileRecord
-from parley.settings import ModelSettings
+from parley.llm.prices import describe_models
+from parley.settings import ModelSettings, Settings
 from serving.api.import_estimates import Estimator
 
 TODAY = date(2026, 11, 20)
@@ -14,9 +16,9 @@ HISTORY = [DailyText(day=TODAY - timedelta(days=age), count=50, chars=7_000) for
 STORED = FileRecord(name="a.md", sha256="a", state="reading", items=1, done=1)
 
 
-def build_estimator(**limits: int) -> Estimator:
+def build_estimator(**limits: int | str) -> Estimator:
     model = ModelSettings.model_validate(limits)
-    llm = Mock(compute_dollars=lambda _: None, settings=Mock(model=model))
+    llm = Mock(settings=Settings(openai_api_key="key", model=model))
     llm.name = "tiny"
     return Estimator(llm, TODAY, model.import_tokens_per_day)
 
@@ -27,6 +29,16 @@ def test_the_default_allowance_covers_100_000_messages_twice() -> None:
     assert everything.texts == 100_000
     assert 4_000_000 < everything.tokens < estimate.tokens_left_today / 2
     assert everything.extra_days == 0
+
+
+def test_the_price_is_that_of_the_model_which_reads_and_as_the_operator_was_told() -> None:
+    strong = build_estimator().estimate_periods(HISTORY)
+    fast = build_estimator(jobs="extract=fast").estimate_periods(HISTORY)
+    assert (strong.model, fast.model) == ("gpt-6.2-sol", "gpt-6-luna")
+    assert strong.periods[0].cost == pytest.approx(20 * fast.periods[0].cost)
+
+    [told] = re.findall(r"\$([\d.]+) to import 100,000", describe_models(build_estimator().llm.settings))
+    assert float(told) == pytest.approx(strong.periods[0].cost, rel=0.1)
 
 
 def test_a_period_includes_its_first_day() -> None:

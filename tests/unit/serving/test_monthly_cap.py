@@ -13,6 +13,8 @@ PRICED = {"name": "openai-chat:gpt-6-luna", "api_key": "k"}
     [
         (PRICED, None),
         (PRICED | {"smaller": "home-made"}, "home-made"),
+        (PRICED | {"fast": "home-made"}, "home-made"),
+        ({"name": "openrouter:new/unlisted", "api_key": "k"}, None),
         ({"name": "home-made", "base_url": "http://127.0.0.1:1/v1"}, "home-made"),
     ],
 )
