@@ -22,7 +22,7 @@ from parley.description import format_period
 from parley.iterables import interleave, take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry_without_passages
 from parley.llm.job import Job
-from parley.llm.masking import mask_text
+from parley.llm.masking import mask_line
 from parley.ports import ChatModel
 from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
@@ -113,7 +113,7 @@ def _present_entry(entry: ProfileEntry, profile: Profile) -> str:
     """Return an entry's line. A confidential one has its wording too, which may say why it is kept from the group."""
     line = write_line(entry, profile)
     has_more = entry.audience == "mediator" and entry.wording != word_statement(entry, profile.timezone)
-    return mask_text(f"{line}. “{entry.wording}”" if has_more else line)
+    return mask_line(f"{line}. “{entry.wording}”" if has_more else line)
 
 
 def _list_appointments(profile: Profile, period: Period | None) -> list[str]:
@@ -124,7 +124,7 @@ def _list_appointments(profile: Profile, period: Period | None) -> list[str]:
     days = span_days(period.start, period.end, zone)
     within = [known.busy for known in profile.busy if known.busy.start < days.end and days.start < known.busy.end]
     within.sort(key=lambda busy: busy.start)
-    lines = [f"{format_period(busy.start, busy.end, zone)}: {mask_text(busy.title)}" for busy in within]
+    lines = [f"{format_period(busy.start, busy.end, zone)}: {mask_line(busy.title)}" for busy in within]
     return take_fitting(lines, len, CALENDAR_CHARS)
 
 

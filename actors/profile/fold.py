@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
+from functools import lru_cache
 
 from pydantic import BaseModel, Field
 
@@ -653,6 +654,9 @@ class ProfileFold:
             self.state.statements[entry_id] = statement.make_private(confidential=True)
 
 
+_quotes_credential = lru_cache(maxsize=32_768)(has_credentials)  # Each vote makes a new profile of the same entries.
+
+
 @cache_per_profile
 def drop_credential_entries(profile: Profile) -> Profile:
     """Remove entries that quote a password or a similar secret.
@@ -662,6 +666,6 @@ def drop_credential_entries(profile: Profile) -> Profile:
     entries = []
     for entry in profile.entries:
         words = entry.value.describe() if entry.value.is_hard else entry.quote
-        if not (entry.private and has_credentials(words)):
+        if not (entry.private and _quotes_credential(words)):
             entries.append(entry)
     return profile.replace(entries=entries)

@@ -137,7 +137,8 @@ class KeywordIndex:
 
     def search(self, query: str) -> dict[str, float]:
         """Return the BM25 score of each matching text by ID, best first, with ties ordered by ID."""
-        scores = score_bm25(self.match(query), len(self.ids), len(self.numbers))
+        known = [piece for piece in query.split() if not self._occurrences.keys().isdisjoint(_read_terms(piece))]
+        scores = score_bm25(self.match(" ".join(known)), len(self.ids), len(self.numbers))
         found = {self.ids[number]: scores.item(number) for number in np.flatnonzero(scores)}
         return {id: found[id] for id in sorted(found, key=lambda id: (-found[id], id))}
 

@@ -24,6 +24,12 @@ def mask_text(text: str) -> str:
     return mask_secrets(remove_encoded_data(text))
 
 
+@lru_cache(maxsize=8_192)  # An erasure clears it, in `clear_caches`.
+def mask_line(text: str) -> str:
+    """Mask a short text that many prompts repeat, such as an entry."""
+    return mask_text(text)
+
+
 def cut_excerpt(text: str, start: int, end: int) -> str:
     """Return the characters [start, end) of a text. A part is masked now, while its secrets still have their labels."""
     excerpt = text[start:end]
