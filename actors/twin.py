@@ -349,7 +349,7 @@ class Twin:
         await self.memory.read_ahead_of_queue()
         async with self._enter_room(question) as policy:
             digest = self._digest_unsaid_limits(policy, question)
-            await self._load_posts(policy, question)
+            policy.posts = await self.memory.retrieval.shared.search_posts(policy, question.text)
             opening = await self._build_speaker(policy, question).write_position(mode)
         return opening.replace(importing=importing, limits_digest=digest)
 
@@ -405,8 +405,9 @@ class Twin:
         """
         if not (policy.is_guest or draft.is_proposal):
             policy.conversation = await self.memory.retrieval.shared.search_messages(question)
-        if any(id not in policy.whole.by_id for id in question.cited):
-            await self._load_posts(policy, question)
+        if others := [id for id in question.cited if id not in policy.whole.by_id]:
+            posts = await self.memory.retrieval.shared.load_posts(question.project, others)
+            policy.posts = [Source(id=id, text=text) for id, text in posts.items()]
 
         response = await self._judge.judge(policy, question, draft)
         has_unread = policy.whole.has_unread or bool(reading.unread)
@@ -508,10 +509,6 @@ class Twin:
             raise
         except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error
-
-    async def _load_posts(self, policy: DisclosurePolicy, question: RoomQuestion) -> None:
-        """Add to the policy the person's own posts that best match a room's question."""
-        policy.posts = await self.memory.retrieval.shared.search_posts(policy, question.text)
 
     async def _load_explained(self, room: str) -> Explained | None:
         """Return the latest reasons for a room's verdicts, or None if there are none since the twin last forgot."""

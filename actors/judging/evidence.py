@@ -9,7 +9,7 @@ from actors.judging.prompts import MIXED_PASSAGE_NOTE, QUOTING_PASSAGE_NOTE
 from actors.judging.request import MatchRequest, Passage
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
-from parley.llm.masking import mask_text
+from parley.llm.masking import mask_line
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice, Review
@@ -32,6 +32,7 @@ MAX_QUOTE_CHARS = 400
 MAX_TEXT_CHARS = 2_000
 
 _BEFORE_DEADLINE = timedelta(days=2)  # in which a person may need their time for it
+_BRIEFLY_DETAILED = 10  # The wordings of the note come on top.
 _SECOND = timedelta(seconds=1)
 _REVIEWS: dict[Review, str] = {
     "agreed": "They were content not to have been asked.",
@@ -68,7 +69,7 @@ def present_evidence(request: MatchRequest, times: Sequence[Interval], share: fl
     choices = list(profile.precedents) if request.choices is None else request.choices
     soft = [entry for entry in entries if entry.superseded_at or not entry.value.is_hard]
     soft = soft[: ceil(share * len(soft))]
-    detailed = [*profile.limits, *soft[:MAX_DETAILED]]
+    detailed = [*profile.limits, *soft[: _BRIEFLY_DETAILED if request.is_brief else MAX_DETAILED]]
 
     passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * share)
     details = {entry.id: _list_details(entry, profile.timezone, passages) for entry in detailed}
@@ -103,6 +104,8 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
         "decided_meanwhile": question.briefing.quote_new_lines(question.project_context.ends),
         "person": request.profile.name,
         "evidence": {number: source.fields for number, source in evidence.items()},
+        "mediator_heard_openly": [mask_line(told.text) for told in request.draft.heard if told.is_open],
+        "mediator_heard_in_confidence": [mask_line(told.text) for told in request.draft.heard if not told.is_open],
         "conversation": [_present_message(message, question.timezone) for message in request.conversation],
         "debate": [message.fields for message in reversed(debate)],
         "group_size": len(question.participants) if has_other_limits else None,
@@ -128,14 +131,11 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 
 def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
-    """Convert a profile entry to evidence for a prompt: its line, any `details`, and what the mediator has of it."""
+    """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
     kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
     if entry.id in request.sayable:  # A flag on each would take more tokens.
         kind = f"open_{kind}"
-    fields: dict[str, object] = {kind: mask_text(write_line(entry, request.profile)), **details}
-    if request.draft.may_strike and entry.id in request.question.cited and entry.wording != details.get("words"):
-        fields["mediator_heard"] = mask_text(entry.wording)
-    return PromptEvidence((entry.id,), fields, entry)
+    return PromptEvidence((entry.id,), {kind: mask_line(write_line(entry, request.profile)), **details}, entry)
 
 
 def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptEvidence]) -> dict[str, object]:
@@ -149,7 +149,7 @@ def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptE
     words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
     shown = [entry.scope.qualify(value.describe(timezone)), *(str(passage.fields["passage"]) for passage in passages)]
     if not any(words in text for text in shown):
-        details["words"] = mask_text(words)
+        details["words"] = mask_line(words)
     return details
 
 
@@ -193,7 +193,7 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
             "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],
         }
         yield PromptEvidence(
-            (evidence.id,), {name: mask_text(text) for name, text in fields.items() if text}, passage=passage
+            (evidence.id,), {name: mask_line(text) for name, text in fields.items() if text}, passage=passage
         )
 
 
@@ -233,7 +233,7 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
         fields["rated"] = ratings
 
     if decision.why:
-        fields["because"] = mask_text(decision.why)[:MAX_TEXT_CHARS]
+        fields["because"] = mask_line(decision.why)[:MAX_TEXT_CHARS]
     fields["on"] = _format_day(decision.at, timezone)
     return PromptEvidence((id,), fields)
 
@@ -252,13 +252,13 @@ def _present_calendar(request: MatchRequest, times: Sequence[Interval]) -> Itera
         if known.evidence_id in question.cited or any(busy.start < day.end and day.start < busy.end for day in days):
             start = _format_time(busy.start, question.timezone)
             end = _format_time(busy.end, question.timezone)
-            title = mask_text(busy.title)[:MAX_QUOTE_CHARS]
+            title = mask_line(busy.title)[:MAX_QUOTE_CHARS]
             yield PromptEvidence((known.evidence_id,), {"appointment": title, "start": start, "end": end})
 
     for known in request.profile.deadlines:
         due = known.busy
         if any(day.start < due.end and due.start < day.end + _BEFORE_DEADLINE for day in days):
-            title = mask_text(due.title)[:MAX_QUOTE_CHARS]
+            title = mask_line(due.title)[:MAX_QUOTE_CHARS]
             yield PromptEvidence((known.evidence_id,), {"their_open_task": title, "due": f"{due.start:%a %Y-%m-%d}"})
 
 

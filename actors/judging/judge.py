@@ -9,13 +9,13 @@ from itertools import batched
 
 from actors.judging.facts import FactChecker
 from actors.judging.fingerprints import list_known_limits
-from actors.judging.passages import LoadNamespace, retrieve_passages
+from actors.judging.passages import MAX_CHARS, LoadNamespace, retrieve_passages
 from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, Passage, cite_limit
 from actors.judging.settling import would_settle
 from actors.judging.threads import run_scoring
 from actors.judging.verdict import settle_verdicts
 from actors.judging.workload import measure_workload
-from actors.profile.budget import BUDGET_TOKENS, FOLLOW_UP_TOKENS, select_entries, sort_by_ranking
+from actors.profile.budget import BUDGET_TOKENS, select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.visibility import hide_unused_words
@@ -26,10 +26,15 @@ from parley.iterables import interleave
 from parley.options import MAX_OPTIONS, Option, OptionList, split_lines
 from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.lines import estimate_tokens
 from parley.records import Evidence
 from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
+
+_BRIEF_TOKENS = 3_500  # for entries. With 2,500, `evals first-prompt --check` loses deciding ones.
+_BRIEF_SEARCHES = 2  # for passages, beside the question
+_BRIEF_PASSAGE_CHARS = 3_000
 
 
 def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:
@@ -117,7 +122,11 @@ class Judge:
     async def build_request(
         self, profile: Profile, question: RoomQuestion, draft: Draft, policy: DisclosurePolicy | None = None
     ) -> MatchRequest:
-        """Gather the evidence on a draft: the person's passages and entries, and what the project has written."""
+        """Gather the evidence on a draft: the person's passages and entries, and what the project has written.
+
+        A check is brief if the twin has picked a note, unless it may also agree in its person's place.
+        """
+        is_brief = bool(draft.heard and policy and policy.mode == "speak_for_me")
         unused = policy.unused if policy else ()
         sayable = policy.list_sayable() if policy and draft.may_strike else []
         texts = [*(line for option in draft.options for line in split_lines(option.text)), *draft.words]
@@ -125,10 +134,11 @@ class Judge:
 
         passages: Sequence[Passage] = ()
         if self.load_namespace is not None:
-            queries = [question.text, *texts]
+            queries = [question.text, *(join_searches(texts, _BRIEF_SEARCHES) if is_brief else texts)]
+            chars = _BRIEF_PASSAGE_CHARS if is_brief else MAX_CHARS
             use = "advice" if self.for_owner else "ballot"
             passages = await retrieve_passages(
-                self.load_namespace, self.fold, queries, question.asked_at, use=use, unused=unused
+                self.load_namespace, self.fold, queries, question.asked_at, use=use, unused=unused, found_chars=chars
             )
 
         entries = self.fold.profile.entries
@@ -141,15 +151,17 @@ class Judge:
             sayable=frozenset(entry.id for entry in sayable),
             conversation=tuple(policy.conversation) if policy else (),
             project_notes=() if policy and policy.is_guest else _list_project_notes(question),
+            is_brief=is_brief,
         )
-        said = [message.text for message in question.messages if message.person != profile.person]
+        said = [message.text for message in question.messages if message.person != profile.person and not is_brief]
         return await self._select_evidence(request, [*(texts if draft.is_proposal else ()), *said])
 
     async def _select_evidence(self, request: MatchRequest, read: Sequence[str]) -> MatchRequest:
         """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
 
-        All that the twin has cited in the room is among them, since the mediator may repeat it. A proposal is
-        specific, so it needs fewer of the others.
+        All that the twin has cited in the room is among them, since the mediator may repeat it. In a brief check, the
+        note stands for what bears on the question, so the rest is what is nearest to the proposal. The secrets stay,
+        since no note has those.
         """
         if self.selector is None:
             return request
@@ -162,8 +174,14 @@ class Judge:
         profile = request.profile
         entries = [*_list_superseded(profile, question.cited, updates), *restore_reasons(profile).current]
         choices = list(sort_by_ranking(profile.precedents, ranking))
-        budget = FOLLOW_UP_TOKENS if request.draft.is_proposal else BUDGET_TOKENS
-        return request.replace(entries=select_entries(entries, ranking, budget, question.cited), choices=choices)
+        cited = {*question.cited, *(source.id for source in request.draft.heard)}
+        selected = select_entries(entries, ranking, kept=cited)
+        if request.is_brief:
+            secrets = {entry.id: estimate_tokens(entry) for entry in selected if entry.audience == "self"}
+            budget = min(_BRIEF_TOKENS, BUDGET_TOKENS - sum(secrets.values()))
+            ranking = [*updates, *await self.selector.rank(join_searches(read))]
+            selected = select_entries(entries, ranking, budget, cited.union(secrets))
+        return request.replace(entries=selected, choices=choices)
 
 
 def _spell_out(option: Option, question: RoomQuestion) -> Option:
@@ -204,7 +222,7 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 
 
 def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
-    """Return as passages the person's posts that their position cites, unless the search has `found` them."""
+    """Return as passages the person's posts that their twin has cited, unless the search has `found` them."""
     cited = [post for post in policy.posts if post.id in question.cited]
     missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
     return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]

@@ -20,7 +20,7 @@ from actors.judging.evidence import (
     present_evidence,
     present_request,
 )
-from actors.judging.prompts import DIFF_RULE, JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
+from actors.judging.prompts import CONVERSATION_RULE, DIFF_RULE, HEARD_RULE, JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
 from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limit, find_list
 from actors.judging.threads import run_scoring
 from parley.errors import LlmTooLarge, LlmUnavailable
@@ -116,6 +116,8 @@ async def _judge_batch(
     data = present_request(request, form.evidence, share) | form.present()
     rules = {
         SURE_RULE: request.draft.is_proposal and options,
+        HEARD_RULE: request.draft.heard,
+        CONVERSATION_RULE: request.conversation,
         DIFF_RULE: request.draft.diff,
         MEANWHILE_RULE: data["decided_meanwhile"],
     }

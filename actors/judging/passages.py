@@ -38,6 +38,7 @@ async def retrieve_passages(
     *,
     use: Use,
     unused: Sequence[ProfileEntry] = (),
+    found_chars: int = MAX_CHARS,
 ) -> tuple[Passage, ...]:
     """Return the pieces of the person's own text that are most relevant to the queries, best first.
 
@@ -48,8 +49,10 @@ async def retrieve_passages(
         fold: The person's folded journal.
         use: What they are read for.
         unused: Entries that must not count. Paragraphs that state one are left out.
+        found_chars: About how much to return, if the person has written so much that it takes a search.
     """
     visible = VisibleText(fold, use, unused)
+    budget = MAX_CHARS
 
     def is_own(memory: Memory) -> bool:
         """Whether a memory may be read, and is the person's own text."""
@@ -65,6 +68,7 @@ async def retrieve_passages(
         if len(memories) > MAX_PASSAGES or sum(len(memory.text) for memory in memories) > MAX_CHARS:
             search = MemoryQuery("", [fold.name], now, visible.is_searchable, is_topic=True)
             memories = await _search(namespace, search, queries)
+            budget = found_chars
 
         own = list(islice(filter(is_own, memories), MAX_PASSAGES))
         quotations = {} if use == "value_summary" else await _find_quotations(own, namespace, visible)
@@ -76,7 +80,7 @@ async def retrieve_passages(
     passages: list[Passage] = []
     size = 0
     for memory in own:
-        quote = visible.redact(cite_memory(memory)) if size < MAX_CHARS else ""
+        quote = visible.redact(cite_memory(memory)) if size < budget else ""
         updates = visible.list_updates(memory.text) if quote else ()
         if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
             previous = questions.get(memory.id)

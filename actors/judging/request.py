@@ -42,6 +42,7 @@ class MatchRequest(Value):
         sayable: The IDs of the entries that the group may hear.
         conversation: Relevant messages of others to the project, oldest first.
         project_notes: The project's rules, facts, title and notes, the most important first.
+        is_brief: The twin has already picked a note from its entries, so the LLM is shown less beside that.
     """
 
     profile: Profile
@@ -54,6 +55,7 @@ class MatchRequest(Value):
     sayable: frozenset[str] = frozenset()
     conversation: tuple[Evidence, ...] = ()
     project_notes: tuple[str, ...] = ()
+    is_brief: bool = False
 
     def without_passages(self) -> "MatchRequest":
         """Return the request without the raw text of files, calendars and messages, for a provider that refuses it.

@@ -10,7 +10,7 @@ BUDGET_TOKENS = 6_000
 """For the entries of one prompt, apart from hard limits. That is about 300 lines."""
 
 FOLLOW_UP_TOKENS = 2_500
-"""The same for a twin's calls after its position, which search for something specific."""
+"""The same for what a twin says after its position, which searches for something specific."""
 
 
 def select_entries(

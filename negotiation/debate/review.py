@@ -58,7 +58,8 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:
     """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
-    draft = draft.replace(confided=list_told(debate, person))
+    heard = debate.list_heard(person) if draft.may_strike else ()
+    draft = draft.replace(confided=list_told(debate, person), heard=heard)
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
     unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.

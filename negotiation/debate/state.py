@@ -246,6 +246,15 @@ class Debate:
         added = [known.content for known in self._extensions if known.content.person == person]
         return [source.id for extension in added for source in extension.entries]
 
+    def list_heard(self, person: str) -> list[Source]:
+        """Return a person's note, and what any earlier one had besides, unless that is hidden.
+
+        A note can be replaced while the mediator writes, and a proposal outlasts the notes from which it was written.
+        """
+        own = [said for said in self.history.conversation.contributions if said.person == person and not said.hidden_at]
+        notes = [*(said.content for said in own if isinstance(said.content, tuple)), self.get_note(person)]
+        return self.drop_refused({(source.id, source.text): source for note in notes for source in note}.values())
+
     def list_cited(self, person: str) -> list[str]:
         """Return the IDs of the entries and posts behind all that the mediator has from a twin."""
         posted = [said for said in self.history.conversation.list_messages() if said.person == person]

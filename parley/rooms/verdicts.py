@@ -149,6 +149,7 @@ class Draft(Value):
         picks: The labels of the listed options that the proposal takes.
         diff: The change that a planner's proposal sums up.
         confided: What the twin's own person has written to the mediator in this room.
+        heard: All that their notes have told the mediator here, in its words. Some of it may no longer hold.
     """
 
     options: tuple[Option, ...] = ()
@@ -158,6 +159,7 @@ class Draft(Value):
     picks: tuple[str, ...] = ()
     diff: str = ""
     confided: tuple[str, ...] = ()
+    heard: tuple[Source, ...] = ()
 
 
 class Response(Value):

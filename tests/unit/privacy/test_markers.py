@@ -317,7 +317,7 @@ async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> No
     await post(table, "ana", "The zqxposted place has a terrace.")
 
     with (
-        patch("actors.judging.judge.FOLLOW_UP_TOKENS", 0),
+        patch("actors.judging.judge._BRIEF_TOKENS", 0),
         patch("actors.judging.judge.retrieve_passages", return_value=()),
         patch("actors.selection.EntrySelector.rank", return_value=[]),
         patch.object(table.model, "complete", wraps=table.model.complete) as complete,
@@ -326,7 +326,8 @@ async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> No
 
     calls = [call for call in complete.call_args_list if call.kwargs["schema"].__name__ == "Judgements"]
     prompts = [json.loads(call.args[0][1].content) for call in calls]
-    evidence = next(str(prompt["evidence"]) for prompt in prompts if prompt["person"] == "Ana")
+    anas = next(prompt for prompt in prompts if prompt["person"] == "Ana")
+    evidence = str(anas["evidence"])
     assert find_markers(evidence) >= {"zqxsaid", "zqxquiet", "zqxposted"}
-    assert "'mediator_heard': 'I long for zqxquiet soup.'" in evidence
+    assert "I long for zqxquiet soup." in anas["mediator_heard_in_confidence"]
     assert "dinner0" not in evidence
