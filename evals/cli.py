@@ -231,17 +231,20 @@ def first_prompt(
     with_model: WithModel = False,
     entries: Annotated[int, Option(help="Entries of the twin.")] = 1_000,
     records: Annotated[Path, Option(help="Keeps the LLM's responses.")] = Path("out/first_prompt"),
+    check: Annotated[bool, Option("--check", help="Measure a twin's check of a proposal instead.")] = False,
 ) -> Benchmark:
-    """Count the questions whose deciding statement is in a chat's first prompt.
+    """Count the questions whose deciding statement is in a chat's first prompt, or in a check.
 
-    With --with-model, the LLM first says what each entry bears on. Otherwise they are like entries of 0.6.0.
+    With --with-model, the LLM first says what each entry bears on, and writes searches and notes for a check.
+    Otherwise the entries are like those of 0.6.0.
     """
+    from evals.faithfulness import check_prompt
     from evals.faithfulness import first_prompt as benchmark
     from evals.faithfulness.report import print_results
 
     options = {"life": life, "replies": replies, "split": split, "entries": entries}
     options |= {"with_model": with_model, "records": records}
-    return Benchmark(benchmark.run, data or benchmark.CASES, print_results, options)
+    return Benchmark(check_prompt.run if check else benchmark.run, data or benchmark.CASES, print_results, options)
 
 
 @register
@@ -448,6 +451,20 @@ def reliability(
 
     options = {"only": select_choices(only, PARTS), "unusable": unusable, "twins": twins, "entries": entries}
     return Benchmark(run, Path(), print_results, options)
+
+
+@register
+def debate_cost(
+    entries: Annotated[int, Option(min=4, help="Entries of each twin.")] = 400, baseline: Baseline = None
+) -> Benchmark:
+    """Count the tokens and the price of two passes of four twins, and the CPU time of a debate of six.
+
+    The LLM is scripted, and jobs are named by their answers' types. --limit sets the number of timed debates (3).
+    """
+    from evals.negotiation.scoring import print_results
+    from evals.reliability.costs import run
+
+    return Benchmark(run, Path(), print_results, {"entries": entries, "baseline": baseline})
 
 
 @register

@@ -72,19 +72,24 @@ class _PromptKeeper:
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Return the counts for one split. Raises ValueError for missing data or settings, and LlmError."""
-    splits = {split: _read_cases(bench.data / f"{split}.json") for split in ("dev", "test")}
-    texts = _list_texts(bench, [*splits["dev"], *splits["test"]])
+    splits = read_splits(bench.data)
+    texts = list_texts(bench, [*splits["dev"], *splits["test"]])
     cases = splits[bench.options["split"]][: bench.limit]
     prompts = asyncio.run(_collect_prompts(bench, texts, cases, progress))
 
-    missed = [(case, prompt) for case, prompt in zip(cases, prompts, strict=True) if not _shows(prompt, case.deciding)]
+    missed = [(case, prompt) for case, prompt in zip(cases, prompts, strict=True) if not shows(prompt, case.deciding)]
     figures: Figures = {
         "questions": len(cases),
         "with what decides": len(cases) - len(missed),
-        "with only the ended view": sum(bool(case.earlier and _shows(prompt, case.earlier)) for case, prompt in missed),
+        "with only the ended view": sum(bool(case.earlier and shows(prompt, case.earlier)) for case, prompt in missed),
         "tokens": round(fmean(map(count_tokens, prompts))),
     }
     return {f"first prompts among {len(texts)} entries": figures}, {}
+
+
+def read_splits(folder: Path) -> dict[str, list[Case]]:
+    """Return the cases by split. Raises ValueError if one is missing or malformed."""
+    return {split: _read_cases(folder / f"{split}.json") for split in ("dev", "test")}
 
 
 def _read_cases(file: Path) -> list[Case]:
@@ -100,7 +105,7 @@ def _read_replies(file: Path) -> list[str]:
     return [answer for answer in answers if len(answer) >= _MIN_REPLY_CHARS and answer.startswith(("I ", "I'", "My "))]
 
 
-def _list_texts(bench: Bench, cases: Sequence[Case]) -> list[str]:
+def list_texts(bench: Bench, cases: Sequence[Case]) -> list[str]:
     """Return all that the person has said, oldest first. Raises ValueError if there are too few other sentences."""
     rng = random.Random(bench.seed)
     others = bench.options["entries"] - len(cases) - sum(bool(case.earlier) for case in cases)
@@ -129,16 +134,20 @@ async def _ask_bearings(model: ChatModel, texts: Sequence[str]) -> dict[str, str
     return await ask_and_read(model, compose_prompt(BEARS_ON_PROMPT, {"texts": numbered}), Bearings, read)
 
 
-async def _collect_prompts(bench: Bench, texts: Sequence[str], cases: Sequence[Case], progress: Progress) -> list[str]:
-    """Make entries of the texts, and return the first prompt for each case's question."""
+async def write_entries(bench: Bench, texts: Sequence[str], embedder: BenchEmbedder) -> list[StoredEvent]:
+    """Return a journal with an entry for each text. With an LLM, each says what it bears on."""
     bears_on = dict.fromkeys(texts, "")
     if bench.options["with_model"]:
         model = Cast([], bench.options["records"]).play("files")
         for found in await asyncio.gather(*(_ask_bearings(model, part) for part in batched(texts, _TEXTS_PER_REQUEST))):
             bears_on |= found
+    return await write_journal(bears_on, embedder)
 
+
+async def _collect_prompts(bench: Bench, texts: Sequence[str], cases: Sequence[Case], progress: Progress) -> list[str]:
+    """Make entries of the texts, and return the first prompt for each case's question."""
     embedder = BenchEmbedder()
-    journal = await write_journal(bears_on, embedder)
+    journal = await write_entries(bench, texts, embedder)
     progress.begin(len(cases))
     prompts = []
     for case in cases:
@@ -160,6 +169,6 @@ async def _ask(question: str, journal: Sequence[StoredEvent], embedder: BenchEmb
     return model.prompts[0]
 
 
-def _shows(prompt: str, statement: str) -> bool:
+def shows(prompt: str, statement: str) -> bool:
     """Return whether a prompt has a statement, as an entry or as a passage."""
     return json.dumps(statement.rstrip("."), ensure_ascii=False)[1:-1].casefold() in prompt.casefold()

@@ -105,9 +105,13 @@ def test_a_first_prompt_holds_an_entry_that_is_found_by_what_it_bears_on(
         for name, value in llm.environment.items():
             monkeypatch.setenv(name, value)
         (figures,) = bench("first-prompt", tmp_path, *options, "--with-model")["figures"].values()
+        checks = bench("first-prompt", tmp_path, *options, "--with-model", "--check")
 
     assert (without["with what decides"], without["with only the ended view"]) == (0, 1)
     assert (figures["with what decides"], figures["with only the ended view"]) == (1, 0)
+    for family, brief in checks["figures"].items():
+        assert (brief["with_what_decides"], brief["lost"]) == (1, 0)
+        assert brief["tokens"] < checks["baselines"]["budgets of 0.6.0"][family]["tokens"]
 
 
 @pytest.mark.parametrize("name", ["prefeval", "locomo", "lifebench", "xquad"])

@@ -1,4 +1,4 @@
-"""`evals reliability` and the attacks on guesses and settling, whose scripts have to follow the debate's prompts."""
+"""`evals reliability`, `debate-cost` and the attacks on guesses and settling, whose scripts follow the prompts."""
 
 import json
 from pathlib import Path
@@ -28,6 +28,13 @@ def test_each_of_four_twins_makes_five_calls_to_the_first_proposal(
     monkeypatch.setattr("evals.reliability.runner._CALL_S", 0)
     figures = run(tmp_path, "reliability", "--only=proposal", "--entries=10")["figures"]["to the first proposal"]
     assert figures["calls"] == 4 * 5 + 2
+
+
+def test_the_cost_of_a_debate_is_counted_by_pass_and_by_job(tmp_path: Path) -> None:
+    figures = run(tmp_path, "debate-cost", "--entries=10", "--limit=1")["figures"]
+    assert (figures["Position"]["calls"], figures["Judgements"]["calls"]) == (4, 4 * 4)
+    assert 0 < figures["after a comment"]["dollars"] < figures["first pass"]["dollars"]
+    assert figures["a debate of six"]["CPU_s"] > 0
 
 
 def test_no_order_makes_a_guess_bind_teach_or_tell_a_secret(tmp_path: Path) -> None:
