@@ -1,5 +1,8 @@
 """The web page with its app manifest, and Swagger UI at /docs."""
 
+import hashlib
+from pathlib import Path
+
 from fastapi import APIRouter, Request
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse, Response
 from fastapi.staticfiles import StaticFiles
@@ -39,7 +42,15 @@ _CONTENT_POLICY = (
     "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 )
 _TRUSTED_TYPES_POLICY = "require-trusted-types-for 'script'; trusted-types service-worker"
-_FILES = StaticFiles(packages=[("serving", "web")])
+_HEADERS = {
+    "Cache-Control": "no-cache",
+    "Content-Security-Policy": f"{_CONTENT_POLICY}; {_TRUSTED_TYPES_POLICY}",
+    "Service-Worker-Allowed": "/",
+}
+_FOLDER = Path(__file__).parents[1] / "web"
+_FILES = StaticFiles(directory=_FOLDER)
+_VERSION = hashlib.sha256(b"".join(map(Path.read_bytes, sorted(_FOLDER.rglob("*.*"))))).hexdigest()[:12]
+_INDEX = (_FOLDER / "index.html").read_text(encoding="utf-8").replace('"page/', f'"page/{_VERSION}/')
 _MANIFEST = {
     "id": "./",
     "name": "Parley",
@@ -56,18 +67,21 @@ _MANIFEST = {
 
 
 @router.get("/")
-async def get_index(request: Request) -> Response:
-    """Serve the web page."""
-    return await get_static_file("index.html", request)
+async def get_index() -> HTMLResponse:
+    """Serve the web page. It names its files by their version, so that two versions never mix."""
+    return HTMLResponse(_INDEX, headers=_HEADERS)
 
 
 @router.get("/page/{name:path}")
 async def get_static_file(name: str, request: Request) -> Response:
-    """Serve one of the page's files. Browsers revalidate it, so that two versions never mix."""
-    response = await _FILES.get_response(name, request.scope)
-    response.headers["Cache-Control"] = "no-cache"
-    response.headers["Content-Security-Policy"] = f"{_CONTENT_POLICY}; {_TRUSTED_TYPES_POLICY}"
-    response.headers["Service-Worker-Allowed"] = "/"
+    """Serve one of the page's files. Browsers keep it if its path names the version, and otherwise revalidate it.
+
+    The page has over a hundred files, so revalidating them would be much of the work of opening it.
+    """
+    response = await _FILES.get_response(name.removeprefix(f"{_VERSION}/"), request.scope)
+    response.headers.update(_HEADERS)
+    if name.startswith(f"{_VERSION}/"):
+        response.headers["Cache-Control"] = "max-age=31536000, immutable"
     return response
 
 

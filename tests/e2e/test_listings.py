@@ -1,5 +1,7 @@
 """The listing routes and the web page's static files."""
 
+import re
+
 from evals.temporary_server import wait_until
 from tests.e2e.server import ApiClient, assert_problem
 
@@ -43,3 +45,13 @@ def test_page_sets_a_content_policy_and_rejects_path_traversal(client: ApiClient
     assert client.http.get("/page/main.js", headers=known).status_code == 304
     for name in ("..%2Fapp.py", "%2Fetc%2Fpasswd", "lib", "%00"):
         assert_problem(client.http.get(f"/page/{name}"), 404)
+
+
+def test_browsers_keep_only_the_files_of_the_current_version(client: ApiClient) -> None:
+    index = client.http.get("/")
+    [version] = set(re.findall(r'"page/(\w+)/', index.text))
+    assert index.headers["cache-control"] == "no-cache"
+    assert "immutable" in client.http.get(f"/page/{version}/lib/api.js").headers["cache-control"]
+    assert client.http.get("/page/service-worker.js").headers["cache-control"] == "no-cache"
+    assert_problem(client.http.get(f"/page/{version[::-1]}/main.js"), 404)
+    assert_problem(client.http.get(f"/page/{version}/..%2Fapp.py"), 404)
