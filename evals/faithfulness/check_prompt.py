@@ -111,7 +111,7 @@ async def _compare(twin: Twin, model: _CheckKeeper, rooms: Sequence[_Room]) -> t
             opening = await twin.write_position(room.question, "debate")
             found, tokens = await check(room, opening.note or _ANY_NOTE)
 
-        old.update(cases=len(room.cases), with_what_decides=len(before), tokens=old_tokens)
+        old.update(cases=len(room.cases), with_what_decides=len(before), tokens=old_tokens, only_by_the_note=0, lost=0)
         now.update(cases=len(room.cases), with_what_decides=len(found), tokens=tokens)
         now.update(only_by_the_note=len(found - searched), lost=len(before - found))
     return {**now, "tokens": now["tokens"] // len(rooms)}, {**old, "tokens": old["tokens"] // len(rooms)}

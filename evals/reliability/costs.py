@@ -33,7 +33,12 @@ _FOUR = list(_PEOPLE)[2:]  # The last one objects.
 _DEBATES = 3
 _COMPARED = ("both passes", "a debate of six")
 _SCRIPTED_DAY = "2026-06-19"
-_SETTINGS = {"RAY__ADDRESS": "none", "SERVE__RATE_LIMIT_SCALE": "100", "MODEL__TOKENS_PER_DAY": "100000000"}
+_SETTINGS = {
+    "RAY__ADDRESS": "none",
+    "SERVE__RATE_LIMIT_SCALE": "100",
+    "MODEL__TOKENS_PER_DAY": "100000000",
+    "INGESTION__PLAN_WATCH": "0 0 29 2 *",  # It is no part of a debate.
+}
 _STRONG_ALONE = {"MODEL__NAME": STRONG_MODELS["openai"]}
 _PAIR = _STRONG_ALONE | {"MODEL__FAST": FAST_MODELS["openai"]}
 
