@@ -16,11 +16,13 @@ _USUAL_TOKENS = 1_000  # Some providers charge more per token for a very long pr
 
 # The tokens of each job, from `python -m evals debate-cost`: a first and a later pass of four twins with 400 entries.
 _DECISION = {
-    "parse": Cost(tokens_read=3_000, tokens_written=200),
-    "speak": Cost(tokens_read=50_000, tokens_written=1_000),
-    "discretion": Cost(tokens_read=60_000, tokens_written=500),
-    "mediate": Cost(tokens_read=20_000, tokens_written=3_000),
-    "judge": Cost(tokens_read=90_000, tokens_written=2_000),
+    "parse": Cost(tokens_read=2_500, tokens_written=50),
+    "assist": Cost(tokens_read=1_200, tokens_written=50),
+    "speak": Cost(tokens_read=39_800, tokens_written=900),
+    "discretion": Cost(tokens_read=42_900, tokens_written=250),
+    "mediate": Cost(tokens_read=15_900, tokens_written=2_400),
+    "judge": Cost(tokens_read=118_400, tokens_written=650),
+    "extract": Cost(tokens_read=5_000),
 }
 # What an upload's own estimate gives for 100,000 messages of 140 characters. A test compares the two.
 _IMPORT = {"extract": Cost(tokens_read=5_400_000, tokens_written=1_050_000)}
@@ -67,7 +69,8 @@ def describe_models(settings: Settings) -> str:
     history = _estimate_work(settings, _IMPORT)
     if decision is None or history is None:
         return f"{text} The list price is unknown."
-    text += f" Estimates: ${decision:.2f} for a decision of four people, ${history:.2f} to import 100,000 messages."
+    text += f" Estimates, before thinking: ${decision:.2f} for a decision of four people,"
+    text += f" and ${history:.2f} to import 100,000 messages."
     if settings.model.dollars_per_month is None:
         decisions = settings.model.server_tokens_per_day / sum(_DECISION.values(), Cost()).tokens
         imports = settings.model.server_import_tokens_per_day / _IMPORT["extract"].tokens

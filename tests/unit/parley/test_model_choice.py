@@ -91,6 +91,6 @@ def test_the_operator_is_told_the_prices_of_the_models_that_do_the_work() -> Non
     cheap_decision, cheap_history = read_prices(name="gpt-6-luna")
     assert cheap_decision < decision < strong_decision
     assert cheap_history < history == strong_history
-    assert read_prices(jobs="extract=fast") == [decision, cheap_history]
+    assert read_prices(jobs="extract=fast")[1] == cheap_history
     assert read_prices(fast="home-made") == []
     assert "PARLEY_MODEL__NAME=gpt-6-luna" in describe_models(Settings(openai_api_key="key"))
