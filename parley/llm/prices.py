@@ -61,9 +61,7 @@ def describe_models(settings: Settings) -> str:
     fast_jobs = [job for job in settings.model.fast_jobs if settings.get_llm(job) != strong]
     text = f"{strong.name} does every job."
     if fast_jobs:
-        text = (
-            f"{settings.get_llm(fast_jobs[0]).name} does the jobs {', '.join(fast_jobs)}, and {strong.name} the rest."
-        )
+        text = f"Jobs of {settings.get_llm(fast_jobs[0]).name}: {', '.join(fast_jobs)}. {strong.name} does the rest."
 
     decision = _estimate_work(settings, _DECISION)
     history = _estimate_work(settings, _IMPORT)

@@ -100,9 +100,9 @@ function renderControls(llm, onSaved, test) {
 
 /** @param {Api.LlmOut} llm @returns {Record<string, Partial<Api.LlmIn>>} */
 const listPresets = ({ default_models: strong, default_fast_models: fast }) => ({
-  OpenAI: { name: `openai:${strong.openai}`, fast: fast.openai },
-  Anthropic: { name: `anthropic:${strong.anthropic}`, fast: fast.anthropic },
-  Gemini: { name: `google:${strong.google}`, fast: fast.google },
+  OpenAI: { name: `openai:${strong.openai}`, fast: `openai:${fast.openai}` },
+  Anthropic: { name: `anthropic:${strong.anthropic}`, fast: `anthropic:${fast.anthropic}` },
+  Gemini: { name: `google:${strong.google}`, fast: `google:${fast.google}` },
   Ollama: { base_url: "http://127.0.0.1:11434/v1" },
   [ANY_URL]: {},
 });

@@ -20,7 +20,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
     expect(tab.page.get_by_label("Model name")).to_have_value("google:gemini-4-neon")
-    expect(tab.page.get_by_label("Fast model")).to_have_value("gemini-3.5-flash-lite")
+    expect(tab.page.get_by_label("Fast model")).to_have_value("google:gemini-3.5-flash-lite")
     tab.check_layout("settings")
     with ModelEndpoint(reply) as endpoint:
         try:
@@ -37,7 +37,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
             tab.check_layout("settings-weak")
             tab.press("Connect anyway")
             expect(tab.page.get_by_label("API key")).to_have_value("")
-            tab.expect_text("tinier does the jobs speak, assist, and tiny the rest.")
+            tab.expect_text("Jobs of tinier: speak, assist. tiny does the rest.")
             tab.expect_text("at an unknown price")
             tab.check_layout("settings-tested")
 
