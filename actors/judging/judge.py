@@ -3,7 +3,7 @@
 Debates, polls, recommendations and conflicts all get their verdicts here.
 """
 
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import dataclass
 from itertools import batched
 
@@ -154,14 +154,16 @@ class Judge:
             is_brief=is_brief,
         )
         said = [message.text for message in question.messages if message.person != profile.person and not is_brief]
-        return await self._select_evidence(request, [*(texts if draft.is_proposal else ()), *said])
+        notable = [*sayable, *policy.list_entries("mediator")] if policy and is_brief else []
+        read = [*(texts if draft.is_proposal else ()), *said]
+        return await self._select_evidence(request, read, {entry.id for entry in notable})
 
-    async def _select_evidence(self, request: MatchRequest, read: Sequence[str]) -> MatchRequest:
+    async def _select_evidence(self, request: MatchRequest, read: Sequence[str], notable: Set[str]) -> MatchRequest:
         """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
 
         All that the twin has cited in the room is among them, since the mediator may repeat it. In a brief check, the
-        note stands for what bears on the question, so the rest is what is nearest to the proposal. The secrets stay,
-        since no note has those.
+        note stands for what bears on the question, so the rest is what is nearest to the proposal. What is not
+        `notable`, such as a secret or a fresh import, is in no note, and stays.
         """
         if self.selector is None:
             return request
@@ -177,10 +179,10 @@ class Judge:
         cited = {*question.cited, *(source.id for source in request.draft.heard)}
         selected = select_entries(entries, ranking, kept=cited)
         if request.is_brief:
-            secrets = {entry.id: estimate_tokens(entry) for entry in selected if entry.audience == "self"}
-            budget = min(_BRIEF_TOKENS, BUDGET_TOKENS - sum(secrets.values()))
+            unnoted = {entry.id: estimate_tokens(entry) for entry in selected if entry.id not in notable}
+            budget = min(_BRIEF_TOKENS, BUDGET_TOKENS - sum(unnoted.values()))
             ranking = [*updates, *await self.selector.rank(join_searches(read))]
-            selected = select_entries(entries, ranking, budget, cited.union(secrets))
+            selected = select_entries(entries, ranking, budget, cited.union(unnoted))
         return request.replace(entries=selected, choices=choices)
 
 

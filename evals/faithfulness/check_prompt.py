@@ -30,7 +30,12 @@ from scenarios.volatile_twin import PROJECT
 _OPEN_QUESTION = "What do we do about the open points?"
 _LINES = 6  # of a proposal on that question
 _ANY_NOTE = (Source(id=str(derive_id("note")), text="I have no view on this."),)
-_SILENT = {"WrittenSearches": "{}", "Position": '{"sentences": []}', "Chances": '{"chances": [], "note": []}'}
+_SILENT = {
+    "Consolidation": "{}",
+    "WrittenSearches": "{}",
+    "Position": '{"sentences": []}',
+    "Chances": '{"chances": [], "note": []}',
+}
 
 
 class _CheckKeeper:
@@ -78,6 +83,7 @@ async def _run(bench: Bench, progress: Progress) -> Result:
     person = await BenchTwin(embedder, model=model).activate()
     person.journal.restore(journal)
     await person.twin.memory.observe([])
+    await person.consolidate()  # Until then, no imported entry can enter a note.
 
     families = {
         "as the question": [_Room(case.question, [case]) for case in cases],
