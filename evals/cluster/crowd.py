@@ -4,13 +4,14 @@ Each checkout runs this file with its own Python, client and scripted LLM, so it
 """
 
 import json
+import os
 import shutil
 import subprocess
 import sys
 import time
 from collections.abc import Generator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor, wait
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from statistics import mean, median
 from tempfile import TemporaryDirectory
@@ -110,15 +111,14 @@ def measure(debates: int, members: int, entries: int, call_s: float, kept: str |
         server.wait_for_jobs(PATIENCE_S)
         llm.counts.clear()
 
-        processes = list(map(psutil.Process, list_server_pids(server.state)))
-        foreign_s = _measure_foreign_s(processes)
+        foreign_s = _measure_foreign_s(state)
         started = time.monotonic()
         with (
             Client(server.url, limits=httpx.Limits(max_connections=None)) as api,
             ThreadPoolExecutor(debates) as threads,
         ):
             saving_s = write_during([threads.submit(team.hold_debate, api) for team in teams], writer, api)
-        foreign_cores = (_measure_foreign_s(processes) - foreign_s) / (time.monotonic() - started)
+        foreign_cores = (_measure_foreign_s(state) - foreign_s) / (time.monotonic() - started)
 
     times = [team.proposal_s for team in teams if team.proposal_s is not None]
     return {
@@ -145,11 +145,14 @@ def write_during(debates: list[Future[None]], writer: Team, api: Client) -> list
     return saving_s
 
 
-def _measure_foreign_s(server: list[psutil.Process]) -> float:
-    """Return the machine's CPU time without that of the server and of this process."""
+def _measure_foreign_s(state: Path) -> float:
+    """Return the machine's CPU time without that of this process and the server, and of their children that ended."""
+    own_s = 0.0
+    for pid in (os.getpid(), *list_server_pids(state)):
+        with suppress(psutil.Error):
+            own_s += sum(psutil.Process(pid).cpu_times()[:4])
     machine = psutil.cpu_times()
-    own = [process for process in (*server, psutil.Process()) if process.is_running()]
-    return machine.user + machine.nice + machine.system - sum(sum(process.cpu_times()[:2]) for process in own)
+    return machine.user + machine.nice + machine.system - own_s
 
 
 if __name__ == "__main__":
