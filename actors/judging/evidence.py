@@ -72,7 +72,8 @@ def present_evidence(request: MatchRequest, times: Sequence[Interval], share: fl
     detailed = [*profile.limits, *soft[: _BRIEFLY_DETAILED if request.is_brief else MAX_DETAILED]]
 
     passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * share)
-    details = {entry.id: _list_details(entry, profile.timezone, passages) for entry in detailed}
+    texts = [*(str(passage.fields["passage"]) for passage in passages), *(told.text for told in request.draft.heard)]
+    details = {entry.id: _list_details(entry, profile.timezone, texts) for entry in detailed}
     return [
         *(
             _present_entry(entry, details.get(entry.id, {}), request)
@@ -138,8 +139,8 @@ def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: 
     return PromptEvidence((entry.id,), {kind: mask_line(write_line(entry, request.profile)), **details}, entry)
 
 
-def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptEvidence]) -> dict[str, object]:
-    """Return an entry's strength and the person's own words, unless its line or one of the passages has those."""
+def _list_details(entry: ProfileEntry, timezone: str, texts: Sequence[str]) -> dict[str, object]:
+    """Return an entry's strength and the person's own words, unless its line or one of the prompt's `texts` has those."""
     value = entry.value
     details: dict[str, object] = {}
     if isinstance(value, Preference | Opinion):
@@ -147,8 +148,7 @@ def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptE
 
     has_own_wording = entry.origin == "form" and entry.wording not in ("", word_statement(entry, timezone))
     words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
-    shown = [entry.scope.qualify(value.describe(timezone)), *(str(passage.fields["passage"]) for passage in passages)]
-    if not any(words in text for text in shown):
+    if not any(words in text for text in (entry.scope.qualify(value.describe(timezone)), *texts)):
         details["words"] = mask_line(words)
     return details
 

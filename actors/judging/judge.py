@@ -34,7 +34,7 @@ from parley.rooms.verdicts import Check, Draft, Response, Verdict
 
 _BRIEF_TOKENS = 3_500  # for entries. With 2,500, `evals first-prompt --check` loses deciding ones.
 _BRIEF_SEARCHES = 2  # for passages, beside the question
-_BRIEF_PASSAGE_CHARS = 3_000
+_BRIEF_PASSAGE_CHARS = 2_500
 
 
 def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:
