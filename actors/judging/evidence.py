@@ -140,7 +140,7 @@ def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: 
 
 
 def _list_details(entry: ProfileEntry, timezone: str, texts: Sequence[str]) -> dict[str, object]:
-    """Return an entry's strength and the person's own words, unless its line or one of the prompt's `texts` has those."""
+    """Return an entry's strength and the person's own words, unless its line or one of the `texts` has those."""
     value = entry.value
     details: dict[str, object] = {}
     if isinstance(value, Preference | Opinion):
