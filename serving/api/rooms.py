@@ -77,7 +77,7 @@ SEALED = "Too many proposals were impossible, so a planner learns nothing of thi
 _TWIN_S = 5
 _STEPS: dict[Step | None, str] = {
     None: "The twins are catching up",
-    "queue": "The server is busy, so this debate is waiting for its turn. That takes none of your time to answer",
+    "queue": "The server is busy, so this debate is waiting for its turn",
     "positions": "The twins are stating their positions",
     "replies": "The twins are answering each other",
     "proposal": "The mediator is writing a proposal, which the twins check",
