@@ -52,7 +52,7 @@ _UPTIME_S = 10.0
 _MAX_TWIN_LOAD_S = 300.0
 _PINGS = 5
 _PING_PAUSE_S = 0.1
-_MAX_LAG_S = 0.03  # A request makes about a dozen calls in turn, and each waits so long.
+_MAX_LAG_S = 0.02  # A request makes about a dozen calls in turn, and each waits so long.
 
 
 class ProjectorHost(RoomHost):
