@@ -1,4 +1,4 @@
-"""Hold many debates at once on a server with default settings, while somebody else keeps saving entries.
+"""Take many debates to their proposals at once, while somebody else keeps saving entries.
 
 Each checkout runs this file with its own Python, client and scripted LLM, so it imports only what 0.6.0 has too.
 """
@@ -25,7 +25,7 @@ from evals.cluster.teams import PATIENCE_S, Team, build_twins, list_teams
 from evals.local_endpoint import EndpointResponse, build_completion, find_schema_name
 from evals.negotiation.scoring import Result
 from evals.processes import list_server_pids
-from evals.reliability.script import DebateEndpoint
+from evals.reliability.script import QUESTION, DebateEndpoint
 from evals.temporary_server import temporary_server
 from parley.client import Client
 from parley.settings import REPOSITORY
@@ -38,6 +38,7 @@ SETTINGS = {
     "STORES__RECONCILE": "0 0 1 1 *",
 }
 _ENTRY_S = 2
+_LONG_POLL_S = 25
 
 
 class SlowEndpoint(DebateEndpoint):
@@ -111,14 +112,15 @@ def measure(debates: int, members: int, entries: int, call_s: float, kept: str |
         server.wait_for_jobs(PATIENCE_S)
         llm.counts.clear()
 
-        foreign_s = _measure_foreign_s(state)
+        own_before, all_before = _measure_cpu_s(state)
         started = time.monotonic()
         with (
             Client(server.url, limits=httpx.Limits(max_connections=None)) as api,
             ThreadPoolExecutor(debates) as threads,
         ):
-            saving_s = write_during([threads.submit(team.hold_debate, api) for team in teams], writer, api)
-        foreign_cores = (_measure_foreign_s(state) - foreign_s) / (time.monotonic() - started)
+            saving_s = write_during([threads.submit(_await_proposal, team, api) for team in teams], writer, api)
+        seconds = time.monotonic() - started
+        own_after, all_after = _measure_cpu_s(state)
 
     times = [team.proposal_s for team in teams if team.proposal_s is not None]
     return {
@@ -129,8 +131,18 @@ def measure(debates: int, members: int, entries: int, call_s: float, kept: str |
         "to the last, s": max(times),
         "to save an entry, mean s": mean(saving_s),
         "to save an entry, worst s": max(saving_s),
-        "cores that other programs used": foreign_cores,
+        "CPU of each, s": (own_after - own_before) / debates,
+        "cores in use": (all_after - all_before) / seconds,
     }
+
+
+def _await_proposal(team: Team, api: Client) -> None:
+    """Open a team's room, and note how long its first pass takes. Nobody agrees, since people would read first."""
+    started = time.monotonic()
+    id = api.open_room(question=f"{team.project}: {QUESTION}", project=team.project, wait_for_people=True).room_id
+    while (room := api.get_room(id, wait_s=_LONG_POLL_S)).status == "counting":
+        pass
+    team.proposal_s = time.monotonic() - started if room.proposal else None
 
 
 def write_during(debates: list[Future[None]], writer: Team, api: Client) -> list[float]:
@@ -145,14 +157,14 @@ def write_during(debates: list[Future[None]], writer: Team, api: Client) -> list
     return saving_s
 
 
-def _measure_foreign_s(state: Path) -> float:
-    """Return the machine's CPU time without that of this process and the server, and of their children that ended."""
+def _measure_cpu_s(state: Path) -> tuple[float, float]:
+    """Return the CPU time of this process and the server, with their children that have ended, and the machine's."""
     own_s = 0.0
     for pid in (os.getpid(), *list_server_pids(state)):
         with suppress(psutil.Error):
             own_s += sum(psutil.Process(pid).cpu_times()[:4])
     machine = psutil.cpu_times()
-    return machine.user + machine.nice + machine.system - own_s
+    return own_s, machine.user + machine.nice + machine.system
 
 
 if __name__ == "__main__":

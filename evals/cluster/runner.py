@@ -183,6 +183,7 @@ class _Trial:
         commands = " ".join(map(read_command_line, pids))
         [node] = set(re.findall(r"--node_id=(\w+)", commands))
         owners = [f"pid-{pid}" for pid in pids]
+        waiting = int(re.findall(r"^parley_passes_waiting (\d+)", self._api.http.get("/metrics").text, re.MULTILINE)[0])
         kill_session(self._nodes.worker)
         killed_at = time.monotonic()
 
@@ -194,6 +195,7 @@ class _Trial:
                 return count
 
             held: Figures = {
+                "debates that waited for their turn": waiting,
                 "twins on the node": count_leases([f"twins/{node}/%"]),
                 "running rooms on it": count_leases(owners),
                 "projectors on it": commands.count("ray::ProjectorHost"),
