@@ -72,7 +72,7 @@ def present_evidence(request: MatchRequest, times: Sequence[Interval], share: fl
     detailed = [*profile.limits, *soft[: _BRIEFLY_DETAILED if request.is_brief else MAX_DETAILED]]
 
     passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * share)
-    texts = [*(str(passage.fields["passage"]) for passage in passages), *(told.text for told in request.draft.heard)]
+    texts = [str(passage.fields["passage"]) for passage in passages]
     details = {entry.id: _list_details(entry, profile.timezone, texts) for entry in detailed}
     return [
         *(

@@ -134,3 +134,18 @@ async def test_a_check_is_brief_only_after_a_note_and_keeps_the_secrets_of_a_ful
     assert secrets <= brief
     assert len(brief) < len(full) < 500
     assert await read_dishes("settle_for_me", note) == full
+
+
+async def test_a_limit_keeps_its_persons_words_although_the_mediator_has_heard_them_too() -> None:
+    words = "No stairs, not even one step at the door."
+    limit = make_entry(TextLimit(text="No stairs"), stated_at=NOW, valid_from=NOW, origin="form", wording=words)
+    group = await Group.create(ana=[limit])
+    model = Listener()
+    world = group.world
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    question = RoomQuestion(id="1", room="1", project=PROJECT, text="Dinner?", participants=("ana",), asked_at=NOW)
+    heard = [Source(id=limit.id, text=words)]
+    draft = Draft(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=heard)
+
+    await (await world.twin("ana")).judge(question, draft)
+    assert words in str(model.calls[-1][1]["evidence"])
