@@ -71,8 +71,10 @@ def request_turn(history: RoomHistory, now: datetime) -> Ticket | None:
     if debate is None or not is_pass_due(debate):
         return None
 
-    submitted = select_events((cause.stored for cause in _list_causes(debate)), Submitted)
-    has_acted = any(not isinstance(event.submission, _BACKGROUND) for event in submitted)
+    causes = select_events((cause.stored for cause in _list_causes(debate)), Submitted)
+    acts = [event.submission for event in causes]
+    acts += [submission for submission in history.list_new_submissions() if submission.person]  # such as an agreement
+    has_acted = any(not isinstance(act, _BACKGROUND) for act in acts)
     return Ticket(debate.config.question.project, debate.proposal is None or has_acted, history.queued_since or now)
 
 

@@ -450,7 +450,9 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case Submitted():
             history.submissions.append(stored.narrow(Submitted))
         case RoundStarted():
-            history.rounds.append(_begin_round(round, event, stored.version))
+            # A round that begins only because its turn has come goes on counting failures, so that it can give up.
+            failures = () if history.has_new_submissions else round.failures
+            history.rounds.append(replace(_begin_round(round, event, stored.version), failures=failures))
         case _:
             assert_never(event)
 

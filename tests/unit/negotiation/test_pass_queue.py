@@ -6,9 +6,11 @@ from contextlib import ExitStack
 from datetime import timedelta
 from types import SimpleNamespace
 from typing import override
+from unittest.mock import AsyncMock
 
 import pytest
 
+from negotiation.closing import MAX_FAILURES
 from negotiation.commands import PostComment
 from negotiation.debate.commands import Agree
 from negotiation.debate.queue import MIN_PASSES, PassQueue, Ticket
@@ -189,7 +191,18 @@ async def test_answers_are_counted_without_a_turn(server: Server) -> None:
     assert (await room.history()).closed_by == "answered"
 
 
-async def test_a_twins_news_is_background_work_until_somebody_writes() -> None:
+async def test_a_pass_that_keeps_crashing_is_given_up_although_it_waits_each_time(server: Server) -> None:
+    room = WaitingRoom()
+    room.mediator.propose = AsyncMock(side_effect=KeyError)
+    for _ in range(MAX_FAILURES):
+        running = await start_waiting(room, server)
+        await server.measure(is_idle=True)
+        await asyncio.gather(running, return_exceptions=True)
+    assert (await room.history()).current.result.outcome == "failed"
+
+
+@pytest.mark.parametrize("act", ["comment", "agreement"])
+async def test_a_twins_news_is_background_work_until_somebody_acts(act: str) -> None:
     room = WaitingRoom()
 
     async def is_awaited() -> bool:
@@ -197,7 +210,7 @@ async def test_a_twins_news_is_background_work_until_somebody_writes() -> None:
 
     await room.rooms.open(room.config)
     assert await is_awaited()
-    await room.run()
+    proposal = (await room.run()).proposal
     assert request_turn(await room.history(), room.clock.now()) is None
 
     room.twins["ana"].limits = ("nuts",)
@@ -205,5 +218,5 @@ async def test_a_twins_news_is_background_work_until_somebody_writes() -> None:
     await room.rooms.submit("r1", PauseEnded())
     assert not await is_awaited()
 
-    await room.rooms.submit("r1", PostComment("ben", "Sushi, please."))
+    await room.rooms.submit("r1", PostComment("ben", "Sushi.") if act == "comment" else Agree("ben", proposal.id))
     assert await is_awaited()
