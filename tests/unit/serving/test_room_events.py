@@ -26,7 +26,7 @@ async def test_stream_continues_past_a_result_while_a_submission_is_uncounted() 
     services = SimpleNamespace(
         adapters=SimpleNamespace(journal=harness.journal),
         notifier=SimpleNamespace(watch=watch),
-        rooms=Rooms(harness.journal, harness.clock),
+        room_views=SimpleNamespace(load=Rooms(harness.journal, harness.clock).view),
     )
     events = [event async for event in rooms._follow_events("r1", 0, Reader(insider=True), cast(Any, services))]
     assert [event.id for event in events] == [str(number) for number in range(1, len(events) + 1)]
