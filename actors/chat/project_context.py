@@ -95,8 +95,11 @@ class SharedContext:
             limit *= 4  # Too many of the best texts were withheld, or uploaded by others too.
 
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
-        """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
-        found = await self._load(project, {id.partition(":")[0] for id in ids})
+        """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced.
+
+        IDs that name no paragraph, such as an appointment's, are ignored.
+        """
+        found = await self._load(project, {id.partition(":")[0] for id in ids if ":p" in id})
         return {post.id: post.text for text in found for post in _split_posts(text.stored)}
 
     async def load_texts(self, project: str, ids: Collection[str]) -> list[Evidence]:
