@@ -7,29 +7,29 @@ from dataclasses import replace
 from functools import partial
 from typing import Self
 
-from actors.advice import Adviser
+from actors.advising.advice import Adviser
 from actors.advising.watching import WatchRequest, list_new_entries, select_watched_entries
-from actors.brief import Briefer, Inquiry, MemberBrief, TwinAnswer, join_answer
-from actors.chat.interface import Reply
-from actors.chat.request import build_request
-from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.chat.sayable import select_sayable
-from actors.chat.stopwatch import Stopwatch
-from actors.dependencies import Principal, TwinDependencies
-from actors.discretion import Utterances
-from actors.faithfulness import replay_votes
-from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
-from actors.judging.fingerprints import digest_limits, digest_stated_limits
-from actors.judging.settling import MAX_UNREAD_TIME
-from actors.judging.times import list_busy_times
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.golden import GoldenFact, GoldenFactResult
-from actors.profile.visibility import select_readable_turns
-from actors.profile_editor import ProfileEditor
-from actors.similarity import SimilarityService
-from actors.speaking import Speaker
-from actors.twin_chat import TwinChat, build_answer_event
-from actors.twin_memory import TwinMemory
+from actors.chatting.interface import Reply
+from actors.chatting.request import build_request
+from actors.chatting.retrieval import RetrievalRequest, Retrieved
+from actors.chatting.sayable import select_sayable
+from actors.chatting.stopwatch import Stopwatch
+from actors.chatting.twin_chat import TwinChat, build_answer_event
+from actors.hosting.dependencies import Principal, TwinDependencies
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.golden import GoldenFact, GoldenFactResult
+from actors.knowing.profile.visibility import select_readable_turns
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.similarity import SimilarityService
+from actors.knowing.twin_memory import TwinMemory
+from actors.representing.brief import Briefer, Inquiry, MemberBrief, TwinAnswer, join_answer
+from actors.representing.discretion import Utterances
+from actors.representing.faithfulness import replay_votes
+from actors.representing.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
+from actors.representing.judging.fingerprints import digest_limits, digest_stated_limits
+from actors.representing.judging.settling import MAX_UNREAD_TIME
+from actors.representing.judging.times import list_busy_times
+from actors.representing.speaking import Speaker
 from parley.chat import Answer
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, RetrievalError, ServerError, VoteError

@@ -9,7 +9,7 @@ from parley.profile.entries import ProfileEntry, Statement
 
 
 class ReadingTwin(Protocol):
-    """The twin of the person whose texts are read. `actors.twin_memory.TwinMemory` describes each method."""
+    """The twin of the person whose texts are read. `actors.knowing.twin_memory.TwinMemory` describes each method."""
 
     async def read_messages(self, event_ids: Sequence[str]) -> list[str]:
         """Record what these messages state, and return the IDs of those that are set aside."""

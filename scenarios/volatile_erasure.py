@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, override
 
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.fold import ProfileFold
 from memory.erasure.dependents import erase_dependents, remove_erased_keys
 from memory.erasure.payloads import collect_strings, dump_event, get_event_id
 from memory.erasure.rewrite import EventRewrite

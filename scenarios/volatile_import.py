@@ -9,7 +9,7 @@ from hashlib import sha256
 from io import BytesIO
 from typing import Any, NamedTuple, cast
 
-from actors.profile.rereading import FoldedEntries
+from actors.knowing.profile.rereading import FoldedEntries
 from ingestion.events.upload import build_event
 from ingestion.events.versions import collect_retracted_ids
 from ingestion.parsers.archives import MAX_BYTES

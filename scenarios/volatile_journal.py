@@ -86,7 +86,7 @@ class SharedStream(NamedTuple):
 
 
 class VolatileJournal:
-    """An in-memory implementation of `actors.dependencies.ChatJournal`."""
+    """An in-memory implementation of `actors.hosting.dependencies.ChatJournal`."""
 
     def __init__(self, clock: Clock, leases: VolatileLeases) -> None:
         self._clock = clock

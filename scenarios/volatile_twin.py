@@ -9,10 +9,10 @@ from typing import Any, Self, cast
 
 import numpy as np
 
-from actors.chat.confirmation import LIMITS_LINK
-from actors.dependencies import Principal, TwinDependencies
-from actors.learning import ChoiceLearner
-from actors.profile.memories import as_stored
+from actors.advising.learning import ChoiceLearner
+from actors.chatting.confirmation import LIMITS_LINK
+from actors.hosting.dependencies import Principal, TwinDependencies
+from actors.knowing.profile.memories import as_stored
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.retrieval.index import SearchIndex

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 from actors.advising.text import describe_advice, summarise_advice
-from actors.chat.workspace import Recommend, ToolResult
-from actors.dependencies import NoWorkspace
-from actors.profile.citations import cite_entries
+from actors.chatting.workspace import Recommend, ToolResult
+from actors.hosting.dependencies import NoWorkspace
+from actors.knowing.profile.citations import cite_entries
 from actors.twin import Twin
 from parley.identity import new_transaction
 from parley.ports import Clock

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
-from actors.chat.workspace import OwnTask, ToolResult
+from actors.chatting.workspace import OwnTask, ToolResult
 from parley.chat import PageLink
 from parley.description import format_day
 from parley.plan import Decision, PlanLine

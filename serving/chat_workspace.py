@@ -6,8 +6,7 @@ from datetime import date
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
-from actors.brief import TwinAnswer
-from actors.chat.workspace import (
+from actors.chatting.workspace import (
     AskTeam,
     OfferComment,
     OfferGroupQuestion,
@@ -17,6 +16,7 @@ from actors.chat.workspace import (
     ToolResult,
     ToolTarget,
 )
+from actors.representing.brief import TwinAnswer
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.description import join_phrases

@@ -257,12 +257,12 @@ def _check_server(settings: Settings) -> Iterator[DoctorFinding]:
 def _list_tests(settings: Settings) -> dict[ModelChoice, dict[str, AbilityTest]]:
     """Return each model's tests by name: its context length, one for each of its jobs, and the judge's for settling."""
     # These imports are slow, and only a configured LLM needs them.
-    from actors.chat.job import ANSWER
-    from actors.discretion import RATE_WORDS
-    from actors.judging.llm import JUDGE
-    from actors.judging.sureness import check_sureness
-    from actors.profile.summaries import SUMMARISE
-    from actors.speaking_llm import WRITE_POSITION
+    from actors.chatting.job import ANSWER
+    from actors.knowing.profile.summaries import SUMMARISE
+    from actors.representing.discretion import RATE_WORDS
+    from actors.representing.judging.llm import JUDGE
+    from actors.representing.judging.sureness import check_sureness
+    from actors.representing.speaking_llm import WRITE_POSITION
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
     from negotiation.shared.parsing.job import PARSE

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from functools import cache, lru_cache, partial
 
-from actors.profile.rereading import FoldedEntries
+from actors.knowing.profile.rereading import FoldedEntries
 from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
 from ingestion.steps.stores import IngestionStores

@@ -3,11 +3,11 @@
 Nothing else knows both. `offline` is imported inside the branches that need it, so a server with an LLM never loads it.
 """
 
-from actors.chat.interface import AnswerGenerator
-from actors.chat.job import LlmAnswerer
-from actors.jobs import LlmTwinJobs, TwinJobs
-from actors.judging.llm import LlmMatcher
-from actors.judging.request import OptionMatcher
+from actors.chatting.interface import AnswerGenerator
+from actors.chatting.job import LlmAnswerer
+from actors.hosting.jobs import LlmTwinJobs, TwinJobs
+from actors.representing.judging.llm import LlmMatcher
+from actors.representing.judging.request import OptionMatcher
 from ingestion.extraction.job import LlmExtractor
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator

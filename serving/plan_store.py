@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import takewhile
 
-from actors.chat.decisions import MAX_DECISIONS, FoundDecision
+from actors.chatting.decisions import MAX_DECISIONS, FoundDecision
 from graph.ontology import Relation
 from graph.plan import build_plan_facts
 from graph.queries import PLAN_FACT_IDS

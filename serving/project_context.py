@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from operator import attrgetter
 from zoneinfo import ZoneInfo
 
-from actors.chat.project_context import read_conversation, search_shared_documents
+from actors.chatting.project_context import read_conversation, search_shared_documents
 from memory.journal.project_context import ContextStore, MessageStore
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView

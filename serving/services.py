@@ -7,8 +7,8 @@ from datetime import datetime
 from functools import partial
 from weakref import WeakValueDictionary
 
+from actors.advising.learning import ChoiceLearner
 from actors.hosting.directory import TwinHandle
-from actors.learning import ChoiceLearner
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, fields
 from typing import Any
 
-from actors.dependencies import TwinDependencies
+from actors.hosting.dependencies import TwinDependencies
 from actors.hosting.host import TwinHost
 from actors.hosting.remote import Invocation
 from actors.hosting.runtime import Actor

@@ -10,8 +10,8 @@ from functools import partial
 from importlib import import_module
 from typing import Any
 
-from actors.chat.workspace import Workspace
-from actors.dependencies import Principal, TwinDependencies
+from actors.chatting.workspace import Workspace
+from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.hosting.host import HostedTwin
 from actors.hosting.local_stores import LocalStores
 from actors.hosting.remote import Invocation

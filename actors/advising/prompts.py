@@ -1,6 +1,6 @@
 """The instructions with which an LLM proposes options to a twin's own person."""
 
-from actors.judging.prompts import DATA_ONLY
+from actors.representing.judging.prompts import DATA_ONLY
 
 PROPOSE_PROMPT = f"""\
 A `person` asks you a `question`. Write up to three proposals that differ in substance, best first. Each answers \

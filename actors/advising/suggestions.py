@@ -5,9 +5,9 @@ from datetime import datetime, timedelta
 from itertools import groupby
 
 from actors.advising.prompts import PROPOSE_PROMPT
-from actors.judging.evidence import build_messages, number_items, present_evidence, select_project_notes
-from actors.judging.request import MatchRequest
-from actors.judging.threads import run_scoring
+from actors.representing.judging.evidence import build_messages, number_items, present_evidence, select_project_notes
+from actors.representing.judging.request import MatchRequest
+from actors.representing.judging.threads import run_scoring
 from parley.attributes import Price
 from parley.description import format_period
 from parley.llm.answers import ask_and_read, require_numbers

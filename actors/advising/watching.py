@@ -8,9 +8,9 @@ from typing import Literal
 from zoneinfo import ZoneInfo
 
 from actors.advising.prompts import WATCH_PROMPT
-from actors.profile.budget import select_entries
-from actors.relevance import ask_with_fitting
-from actors.selection import EntrySelector, join_searches
+from actors.knowing.profile.budget import select_entries
+from actors.knowing.relevance import ask_with_fitting
+from actors.knowing.selection import EntrySelector, join_searches
 from parley.chat import GroupQuestion
 from parley.context import ContextCitation
 from parley.description import format_day, format_period

@@ -12,9 +12,9 @@ from actors.hosting.host_pool import ListHosts, broadcast
 from actors.hosting.remote import Forwarded, Invocation, Method
 from actors.hosting.runtime import Actor, ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.hosting.tracing import get_traceparent
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from parley.errors import Fenced, RetrievalError, ServerError, SyncError, VoteError
 from parley.system.concurrency import Backoff
 

@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import Any, Self
 from uuid import UUID
 
-from actors.dependencies import Principal, TwinDependencies
+from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.hosting.remote import AbandonedCalls, Invocation
 from actors.hosting.runtime import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
 from actors.hosting.tracing import continue_trace, get_traceparent

@@ -7,9 +7,9 @@ from typing import override
 import numpy as np
 
 from actors.advising.choices import record_choice
-from actors.chat.retrieval import RetrievalRequest
-from actors.profile.golden import GoldenFact
-from actors.similarity import Vector
+from actors.chatting.retrieval import RetrievalRequest
+from actors.knowing.profile.golden import GoldenFact
+from actors.knowing.similarity import Vector
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.index import SearchIndex

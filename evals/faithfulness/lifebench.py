@@ -16,7 +16,7 @@ from statistics import fmean
 import numpy as np
 from pydantic import BaseModel
 
-from actors.chat.retrieval import MAX_CHARS, MAX_MEMORIES
+from actors.chatting.retrieval import MAX_CHARS, MAX_MEMORIES
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import OURS, Result, split_baselines

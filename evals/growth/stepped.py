@@ -199,10 +199,10 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "serving.api.personal_data._PROJECTION_WAIT_S": 0,
             "negotiation.shared.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.shared.journal.HEARTBEAT_INTERVAL_S": 3600,
-            "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
-            "actors.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
+            "actors.knowing.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
+            "actors.knowing.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
             # The style of so few texts changes by chance, and each change would rewrite its memory.
-            "actors.twin_memory.describe_style": Mock(return_value="They write short sentences."),
+            "actors.knowing.twin_memory.describe_style": Mock(return_value="They write short sentences."),
             "memory.encoders.embedding.LocalEmbedder._forward": staticmethod(_encode_tokens),
             "parley.system.concurrency.BATCH_SIZE": 1,
         }

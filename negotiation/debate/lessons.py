@@ -1,4 +1,4 @@
-"""Compares a person's answer with their twin's verdict or guess. `actors/learning.py` records the result."""
+"""Compares a person's answer with their twin's verdict or guess. `actors/advising/learning.py` records the result."""
 
 from negotiation.debate.state import Debate
 from negotiation.shared.state import RoomHistory

@@ -1,4 +1,4 @@
-"""Finds what twins should learn from a poll's input. `actors/learning.py` turns that into their events."""
+"""Finds what twins should learn from a poll's input. `actors/advising/learning.py` turns that into their events."""
 
 from negotiation.poll.state import Poll
 from negotiation.shared.state import RoomHistory

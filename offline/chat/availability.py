@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from datetime import timedelta
 
-from actors.chat.availability import describe_availability
-from actors.chat.interface import AnswerRequest, Reply
+from actors.chatting.availability import describe_availability
+from actors.chatting.interface import AnswerRequest, Reply
 from offline.text.times import parse_times
 from parley.schedule import Interval, expand, span_days
 

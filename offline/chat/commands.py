@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from actors.chat.interface import CommandTarget, Selection
+from actors.chatting.interface import CommandTarget, Selection
 from offline.text.commands import parse_command
 from offline.text.sentence_types import is_question_sentence
 from parley.commands import Command

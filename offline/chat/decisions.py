@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from contextlib import suppress
 
-from actors.chat.decisions import FoundDecision
-from actors.chat.interface import AnswerRequest, Reply
-from actors.chat.workspace import ToolResult, join_results
-from actors.similarity import SimilarityService
+from actors.chatting.decisions import FoundDecision
+from actors.chatting.interface import AnswerRequest, Reply
+from actors.chatting.workspace import ToolResult, join_results
+from actors.knowing.similarity import SimilarityService
 from parley.errors import RetrievalError
 from parley.text.words import collect_stems, measure_overlap
 

@@ -4,12 +4,12 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
-from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
-from actors.chat.toolbox import DONT_KNOW
-from actors.chat.workspace import ListWaiting
-from actors.profile.citations import contains_words
-from actors.similarity import SimilarityService
+from actors.chatting.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
+from actors.chatting.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
+from actors.chatting.toolbox import DONT_KNOW
+from actors.chatting.workspace import ListWaiting
+from actors.knowing.profile.citations import contains_words
+from actors.knowing.similarity import SimilarityService
 from memory.retrieval.query import to_first_person
 from offline.chat.availability import search_calendar
 from offline.chat.commands import match_targets, read_command

@@ -7,8 +7,8 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from actors.chat.interface import AnswerRequest, Reply
-from actors.profile.citations import cite_entries
+from actors.chatting.interface import AnswerRequest, Reply
+from actors.knowing.profile.citations import cite_entries
 from offline.chat.availability import answer_availability
 from offline.text.labels import categorise_terms, read_label
 from offline.text.tables import load_tables

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from actors.chat.interface import AnswerRequest, ChatPassage, Reply
-from actors.chat.toolbox import SEARCH_LABEL
-from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
-from actors.similarity import SimilarityService
+from actors.chatting.interface import AnswerRequest, ChatPassage, Reply
+from actors.chatting.toolbox import SEARCH_LABEL
+from actors.knowing.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
+from actors.knowing.similarity import SimilarityService
 from offline.text.sentence_types import keep_statements
 from parley.description import format_day
 from parley.errors import RetrievalError

@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import lru_cache
 from typing import NamedTuple
 
-from actors.judging.request import (
+from actors.representing.judging.request import (
     MatchRequest,
     MatchResult,
     add_leanings,
@@ -18,8 +18,8 @@ from actors.judging.request import (
     is_in_force,
     quote_person,
 )
-from actors.judging.threads import run_scoring
-from actors.speaking import get_liked
+from actors.representing.judging.threads import run_scoring
+from actors.representing.speaking import get_liked
 from offline.matching.tables import LimitChecker
 from offline.text.kinds import is_asked_for
 from offline.text.labels import ParsedLabel, read_heading, read_label

@@ -7,7 +7,7 @@ cannot tell, the person is asked only if the limit bears on the option.
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from actors.judging.facts import exceeds_budget
+from actors.representing.judging.facts import exceeds_budget
 from offline.text.durations import parse_minutes
 from offline.text.foods import translate_food
 from offline.text.labels import (

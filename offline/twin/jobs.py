@@ -1,22 +1,22 @@
-"""Implements `actors.jobs.TwinJobs` without an LLM. What words and tables cannot do is left undone."""
+"""Implements `actors.hosting.jobs.TwinJobs` without an LLM. What words and tables cannot do is left undone."""
 
 from collections.abc import Mapping, Sequence
 
 from actors.advising.watching import WatchRequest
-from actors.brief import CitedReply, Inquiry
-from actors.comparison import Comparison, ComparisonRequest
-from actors.consolidation.consolidator import Consolidator, StepResult
-from actors.discretion import Utterances
-from actors.jobs import Upkeep
-from actors.judging.judge import Judge
-from actors.judging.passages import LoadNamespace
-from actors.judging.request import MatchRequest, OptionMatcher
-from actors.occasions import JudgedOccasions
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
-from actors.selection import EntrySelector
-from actors.speaking import LogSources, Speaker, get_liked
-from actors.value_summary import ValueSummaryWriter
+from actors.hosting.jobs import Upkeep
+from actors.knowing.consolidation.consolidator import Consolidator, StepResult
+from actors.knowing.occasions import JudgedOccasions
+from actors.knowing.passages import LoadNamespace
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.selection import EntrySelector
+from actors.knowing.value_summary import ValueSummaryWriter
+from actors.representing.brief import CitedReply, Inquiry
+from actors.representing.comparison import Comparison, ComparisonRequest
+from actors.representing.discretion import Utterances
+from actors.representing.judging.judge import Judge
+from actors.representing.judging.request import MatchRequest, OptionMatcher
+from actors.representing.speaking import LogSources, Speaker, get_liked
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.matching.matcher import find_likes
 from offline.questions.parser import parse_question

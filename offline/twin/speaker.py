@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import override
 
-from actors.judging.request import is_in_force
-from actors.speaking import Speaker, get_liked
+from actors.representing.judging.request import is_in_force
+from actors.representing.speaking import Speaker, get_liked
 from offline.matching.matcher import find_likes, is_ruled_out, weigh_entries
 from offline.text.subjects import list_subjects
 from parley.options import OptionList

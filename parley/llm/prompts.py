@@ -13,7 +13,7 @@ tastes, habits, values, skills, fears, duties and past experiences that would sp
 such a statement, in English, of three to eight words, and each on another concrete subject, never a heading such as \
 "my preferences". For "Shall we move the office to the suburbs?": \
 "I cycle to work", "I fetch my children from school", "Noise ruins my concentration"."""
-"""Part of each prompt that reads a question for twins. `actors.selection` runs the searches."""
+"""Part of each prompt that reads a question for twins. `actors.knowing.selection` runs the searches."""
 
 REPAIR_REQUEST = "That does not fit: {problem}. Send the whole answer again, corrected, and no more."
 """Follows a rejected answer in any job, which then reads the corrected one."""

@@ -15,13 +15,13 @@ from autogen_agentchat.messages import BaseChatMessage, HandoffMessage, TextMess
 from autogen_core import CancellationToken
 from pydantic import ValidationError
 
-from actors.brief import Briefer, Inquiry
-from actors.discretion import Utterances
-from actors.profile.disclosure import DisclosurePolicy
-from actors.relevance import ask_with_fitting
-from actors.selection import join_searches
-from actors.similarity import SimilarityService
-from actors.speaking import WRITE_TURN
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.relevance import ask_with_fitting
+from actors.knowing.selection import join_searches
+from actors.knowing.similarity import SimilarityService
+from actors.representing.brief import Briefer, Inquiry
+from actors.representing.discretion import Utterances
+from actors.representing.speaking import WRITE_TURN
 from parley.iterables import take_within
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry

@@ -7,7 +7,7 @@ from datetime import datetime
 from statistics import mode
 from typing import Any
 
-from actors.profile.citations import cite_entries
+from actors.knowing.profile.citations import cite_entries
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass, StatePosition

@@ -9,10 +9,10 @@ from pathlib import Path
 from textwrap import indent
 from typing import TYPE_CHECKING, Self, override
 
-from actors.chat.confirmation import USE_THE_FORM, USE_THE_PAGE
-from actors.faithfulness import Faithfulness, measure_faithfulness
-from actors.profile.link_review import EntryLink, list_links
-from actors.profile.replacement_questions import ask_about_replacements
+from actors.chatting.confirmation import USE_THE_FORM, USE_THE_PAGE
+from actors.knowing.profile.link_review import EntryLink, list_links
+from actors.knowing.profile.replacement_questions import ask_about_replacements
+from actors.representing.faithfulness import Faithfulness, measure_faithfulness
 from ingestion.folders import list_files, name_file
 from negotiation.shared.names import quote_unsafe_name
 from parley.chat import Receipt, append_receipts

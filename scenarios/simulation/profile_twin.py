@@ -8,14 +8,14 @@ from datetime import datetime
 from functools import partial
 from typing import cast
 
-from actors.judging.judge import frame_question
-from actors.judging.request import OptionMatcher
-from actors.judging.times import list_busy_times
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
-from actors.profile.memories import build_memories
-from actors.selection import EntrySelector
-from actors.speaking import Speaker
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.profile.memories import build_memories
+from actors.knowing.selection import EntrySelector
+from actors.representing.judging.judge import frame_question
+from actors.representing.judging.request import OptionMatcher
+from actors.representing.judging.times import list_busy_times
+from actors.representing.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from memory.retrieval.volatile_index import VolatileIndex
 from parley.events.twin import PreferenceStated

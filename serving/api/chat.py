@@ -10,11 +10,11 @@ from typing import Literal, NamedTuple, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.chat.retraction import build_edit_event
-from actors.chat.tool_calls import parse_call
-from actors.chat.workspace import OWNER_TOOLS
+from actors.chatting.tool_calls import parse_call
+from actors.chatting.twin_chat import make_answer_channel
+from actors.chatting.workspace import OWNER_TOOLS
+from actors.knowing.retraction import build_edit_event
 from actors.twin import Twin
-from actors.twin_chat import make_answer_channel
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
 from parley.chat import (

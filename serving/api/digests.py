@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import ConfigDict, Field
 
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile_editor import ProfileEditor
 from memory.notifications.inbox import InboxStore
 from parley.errors import RequestError
 from parley.events.twin import ChoiceMade

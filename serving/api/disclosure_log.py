@@ -9,7 +9,7 @@ from datetime import datetime
 
 from pydantic import Field
 
-from actors.twin_memory import TwinMemory
+from actors.knowing.twin_memory import TwinMemory
 from memory.accounts.agents import PLANNER_PREFIX
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore

@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from actors.profile.releases import SourceRelease
-from actors.profile_editor import ProfileEditor
-from actors.twin_memory import TwinMemory
+from actors.knowing.profile.releases import SourceRelease
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
 from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.files import ImportedFile, group_by_file
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries

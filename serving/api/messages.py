@@ -5,8 +5,8 @@ from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
-from actors.profile_editor import ProfileEditor
-from actors.twin_memory import TwinMemory
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
 from memory.journal.project_context import MessageStore, StoredMessage
 from negotiation.commands import CorrectNote, HideMessage, PostComment
 from negotiation.debate.commands import RequestPass, StatePosition

@@ -12,9 +12,9 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from actors.advising.text import summarise_advice
-from actors.chat.workspace import OwnTask, ToolResult, join_results
-from actors.twin_chat import build_answer_event
-from actors.twin_memory import TwinMemory
+from actors.chatting.twin_chat import build_answer_event
+from actors.chatting.workspace import OwnTask, ToolResult, join_results
+from actors.knowing.twin_memory import TwinMemory
 from memory.notifications.inbox import InboxStore
 from negotiation.shared.reader import Reader
 from parley.chat import PageLink

@@ -7,8 +7,8 @@ from typing import IO, Annotated
 
 from pydantic import Field
 
-from actors.profile.memories import cite_memory, list_profile_memory_ids
-from actors.twin_memory import TwinMemory
+from actors.knowing.profile.memories import cite_memory, list_profile_memory_ids
+from actors.knowing.twin_memory import TwinMemory
 from memory.accounts.accounts import AccountChange
 from memory.notifications.account import AccountNotifier
 from parley.errors import SyncError, translate_errors

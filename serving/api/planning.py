@@ -5,8 +5,8 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 
 from pydantic import ConfigDict, Field
 
-from actors.brief import MemberBrief, TwinAnswer
-from actors.comparison import BriefPoint, BriefQuote, ComparisonRequest
+from actors.representing.brief import MemberBrief, TwinAnswer
+from actors.representing.comparison import BriefPoint, BriefQuote, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names

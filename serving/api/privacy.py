@@ -5,10 +5,10 @@ from typing import Literal
 
 from pydantic import ConfigDict, Field
 
-from actors.profile.disclosure import DisclosureOut
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.disclosure import DisclosureOut
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.identity import ProjectId, RoomId, new_transaction

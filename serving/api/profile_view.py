@@ -10,10 +10,10 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from actors.profile.citations import cite_decision, cite_statement, cite_value
-from actors.profile.link_review import EntryLink, list_links
-from actors.profile.memories import build_memories, cite_memory
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.citations import cite_decision, cite_statement, cite_value
+from actors.knowing.profile.link_review import EntryLink, list_links
+from actors.knowing.profile.memories import build_memories, cite_memory
+from actors.knowing.profile_editor import ProfileEditor
 from parley.description import format_period
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported

@@ -8,15 +8,15 @@ from typing import Annotated, Any, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
-from actors.profile.forms import Form
-from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
-from actors.profile.obstacles import may_cause_conflict
-from actors.profile.value_summary import build_summary
-from actors.profile.voice import measure_manner
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.forms import Form
+from actors.knowing.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
+from actors.knowing.profile.obstacles import may_cause_conflict
+from actors.knowing.profile.value_summary import build_summary
+from actors.knowing.profile.voice import measure_manner
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
+from actors.representing.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, SelftestResult
 from parley.attributes import Phrase

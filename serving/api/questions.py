@@ -10,9 +10,9 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from textwrap import shorten
 from typing import get_args
 
-from actors.profile.replacement_questions import REPLACE
-from actors.profile.unread_questions import CONFIRM, TRY_AGAIN
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.replacement_questions import REPLACE
+from actors.knowing.profile.unread_questions import CONFIRM, TRY_AGAIN
+from actors.knowing.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
 from parley.errors import RequestError, VoteError

@@ -8,10 +8,10 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.advising.choices import record_choice, record_scores
 from actors.advising.text import describe_advice, explain_advice, summarise_advice, word_for_group
-from actors.brief import MemberBrief
-from actors.profile.citations import contains_words
+from actors.knowing.profile.citations import contains_words
+from actors.knowing.twin_memory import TwinMemory
+from actors.representing.brief import MemberBrief
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from parley.chat import GroupQuestion
 from parley.context import ContextCitation
 from parley.errors import RequestError

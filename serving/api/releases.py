@@ -5,8 +5,8 @@ from contextlib import suppress
 
 from pydantic import ConfigDict, Field
 
-from actors.profile.releases import SourceRelease, Topics
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.releases import SourceRelease, Topics
+from actors.knowing.profile_editor import ProfileEditor
 from memory.journal.listings import Listings
 from negotiation.shared.reader import Reader
 from negotiation.shared.seats import require_speaker

@@ -9,7 +9,7 @@ from functools import cache
 import yaml
 from pydantic import AliasPath, BaseModel, Field
 
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile_editor import ProfileEditor
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, derive_sample_id, new_transaction
 from parley.people import Person, Project

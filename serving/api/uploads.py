@@ -9,7 +9,7 @@ from typing import Annotated, BinaryIO, Literal
 
 from pydantic import ConfigDict, Field
 
-from actors.twin_memory import TwinMemory
+from actors.knowing.twin_memory import TwinMemory
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.listings import Listings
 from memory.journal.text_queue import TextQueue, TextState

@@ -5,7 +5,7 @@ from contextlib import suppress
 from io import BytesIO
 from zoneinfo import available_timezones
 
-from actors.profile.releases import MAX_EXAMPLES, SourceRelease
+from actors.knowing.profile.releases import MAX_EXAMPLES, SourceRelease
 from memory.journal.uploads import ASK_IF_LARGE
 from parley.errors import RequestError
 from serving.api import personal_data, uploads

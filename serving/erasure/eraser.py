@@ -21,7 +21,7 @@ from pathlib import Path
 from subprocess import DEVNULL
 from typing import Any
 
-from actors.profile.memories import build_for_mem0, build_memories, make_style_memory_id, make_value_summary_id
+from actors.knowing.profile.memories import build_for_mem0, build_memories, make_style_memory_id, make_value_summary_id
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import datetime
 
-from actors.profile.memories import build_memories
+from actors.knowing.profile.memories import build_memories
 from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
 from memory.erasure.dependents import (

@@ -5,7 +5,7 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 
 from collections.abc import Iterable, Sequence
 
-from actors.profile.releases import SourceRelease
+from actors.knowing.profile.releases import SourceRelease
 from parley.people import Project
 from parley.rooms.outcomes import Question
 from parley.rooms.public import PublicMessage

@@ -13,7 +13,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from pydantic import BaseModel, Field, JsonValue
 
 from actors.hosting.directory import TwinHandle
-from actors.twin_memory import TwinMemory
+from actors.knowing.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.erasure.references import blank_answer
 from memory.files.originals import OriginalStore

@@ -17,8 +17,8 @@ from zipfile import BadZipFile, ZipFile
 
 from pydantic_core import from_json, to_json
 
-from actors.profile.fold import ProfileFold
-from actors.profile.memories import build_memories
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.profile.memories import build_memories
 from graph.projection import build_personal_facts
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.file_queries import FileQueries

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from itertools import batched
 from typing import Protocol
 
-from actors.profile.memories import list_retracted_ids
+from actors.knowing.profile.memories import list_retracted_ids
 from graph.ontology import proposal
 from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes, find_voter
 from memory.journal.documents import DocumentStore

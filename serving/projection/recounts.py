@@ -14,9 +14,9 @@ from functools import cached_property, partial
 from itertools import batched
 
 from actors.hosting.directory import TwinHandle
-from actors.profile.obstacles import may_cause_conflict
+from actors.knowing.profile.obstacles import may_cause_conflict
+from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
 from negotiation.conflicts import ANY_TIME, add_margin

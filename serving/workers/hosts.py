@@ -11,10 +11,10 @@ from datetime import datetime
 from functools import partial
 from zlib import crc32
 
+from actors.advising.learning import ChoiceLearner
 from actors.hosting.directory import Directory
 from actors.hosting.runtime import Actor, ActorUnavailable, get_actor, log_unexpected_errors
 from actors.hosting.tracing import span
-from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from memory.accounts.links import SeatStore
 from negotiation.debate.queue import PassQueue

@@ -8,11 +8,11 @@ from statistics import fmean
 from typing import Any
 
 from actors.hosting.directory import Directory, TwinHandle
-from actors.profile.golden import build_golden_set
-from actors.profile.summaries import summarise_session
-from actors.reconciliation import ProjectionAuditor, ProjectionDifference
+from actors.knowing.profile.golden import build_golden_set
+from actors.knowing.profile.summaries import summarise_session
+from actors.knowing.reconciliation import ProjectionAuditor, ProjectionDifference
+from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
-from actors.twin_memory import TwinMemory
 from ingestion.events.upload import shorten_key
 from ingestion.events.versions import ItemVersion, decide_versions, hash_parts
 from ingestion.pipeline import DONE, JobOutcome

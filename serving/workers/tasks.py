@@ -11,7 +11,7 @@ from typing import Any
 
 from actors.hosting.directory import Directory
 from actors.hosting.runtime import ActorUnavailable
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile_editor import ProfileEditor
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from actors.hosting.directory import TwinHandle
-from actors.twin_memory import TwinMemory
+from actors.knowing.twin_memory import TwinMemory
 from parley.profile.entries import ProfileEntry
 
 

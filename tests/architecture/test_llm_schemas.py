@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from actors.advising.suggestions import Ideas
-from actors.chat.tool_calls import build_reply_schema
-from actors.chat.workspace import OWNER_TOOLS
+from actors.chatting.tool_calls import build_reply_schema
+from actors.chatting.workspace import OWNER_TOOLS
 from ingestion.extraction.grounding import ExtractionResponse
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from actors.profile.memories import as_stored
+from actors.knowing.profile.memories import as_stored
 from parley.ports import NewMemory
 from parley.records import Memory
 

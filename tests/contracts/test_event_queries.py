@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from functools import partial
 
-from actors.judging.answers import record_answer
+from actors.representing.judging.answers import record_answer
 from memory.erasure.export import export_shared_events
 from memory.journal.events import PostgresJournal
 from memory.journal.feedback import FeedbackStore

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 import pytest
 import pytest_asyncio
 
-from actors.profile.memories import as_stored
+from actors.knowing.profile.memories import as_stored
 from memory import embedded_postgres
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
-from actors.judging.workload import WorkChecker
+from actors.representing.judging.workload import WorkChecker
 from negotiation.debate import count
 from negotiation.debate.rounds import DebateRound
 from negotiation.debate.state import Debate
@@ -160,7 +160,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "closings-are-not-fenced": partial(patch.object, VolatileJournal, "_has_stale_plan", lambda *_: False),
     "closing-trusts-old-plan": partial(patch.object, RoundContext, "is_outdated", AsyncMock(return_value=False)),
     "hours-are-per-room": partial(patch.object, WorkChecker, "_list_booked", lambda *_: []),
-    "dues-are-per-room": partial(patch, "actors.judging.facts.list_booked", lambda *_: []),
+    "dues-are-per-room": partial(patch, "actors.representing.judging.facts.list_booked", lambda *_: []),
     "budget-is-per-room": partial(patch, "serving.project_context.measure_spending", lambda *_: {}),
     "silence-binds": partial(patch, "negotiation.debate.rounds.list_answered", _count_all_as_answered),
     "result-is-not-told": partial(patch, "serving.notifications.rules._announce", lambda *_: []),

@@ -94,5 +94,5 @@ class RoomMachine(RuleBasedStateMachine):
             deadline=None,
             database=None,
         )
-        with patch("actors.judging.threads._SHARED_THREAD", _InlineExecutor()):
+        with patch("actors.representing.judging.threads._SHARED_THREAD", _InlineExecutor()):
             run_state_machine_as_test(seed(random_seed)(cls), settings=options)

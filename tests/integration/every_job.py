@@ -6,22 +6,22 @@ from typing import Any
 
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
-from actors.brief import ANSWER_INQUIRY, Inquiry
-from actors.chat.interface import AnswerRequest, CommandTarget
-from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
-from actors.comparison import COMPARE_VIEWS, ComparisonRequest
-from actors.consolidation.job import CONSOLIDATE
-from actors.consolidation.lines import list_lines
-from actors.discretion import RATE_WORDS
-from actors.judging.llm import JUDGE
-from actors.judging.request import MatchRequest
-from actors.occasions import JUDGE_OCCASIONS
-from actors.profile.summaries import SUMMARISE, OwnMessage
-from actors.prompts import OBJECTION_PROMPT
-from actors.relevance import SHORTLIST, WRITE_SEARCHES
-from actors.speaking import WRITE_OBJECTION, WRITE_TURN
-from actors.speaking_llm import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
-from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
+from actors.chatting.interface import AnswerRequest, CommandTarget
+from actors.chatting.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
+from actors.knowing.consolidation.job import CONSOLIDATE
+from actors.knowing.consolidation.lines import list_lines
+from actors.knowing.occasions import JUDGE_OCCASIONS
+from actors.knowing.profile.summaries import SUMMARISE, OwnMessage
+from actors.knowing.relevance import SHORTLIST, WRITE_SEARCHES
+from actors.knowing.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
+from actors.representing.brief import ANSWER_INQUIRY, Inquiry
+from actors.representing.comparison import COMPARE_VIEWS, ComparisonRequest
+from actors.representing.discretion import RATE_WORDS
+from actors.representing.judging.llm import JUDGE
+from actors.representing.judging.request import MatchRequest
+from actors.representing.prompts import OBJECTION_PROMPT
+from actors.representing.speaking import WRITE_OBJECTION, WRITE_TURN
+from actors.representing.speaking_llm import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.appointments import READ_APPOINTMENTS
 from ingestion.extraction.job import EXTRACT

@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from actors.dependencies import Principal
+from actors.hosting.dependencies import Principal
 from actors.twin import Twin
 from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice

@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from actors.chat.job import TELL_OUTCOME
-from actors.consolidation.job import CONSOLIDATE
-from actors.relevance import WRITE_SEARCHES
+from actors.chatting.job import TELL_OUTCOME
+from actors.knowing.consolidation.job import CONSOLIDATE
+from actors.knowing.relevance import WRITE_SEARCHES
 from negotiation.debate.mediator_llm import PROBE_TEXT, READ_FACTS
 from negotiation.shared.parsing.job import SUGGEST_QUESTIONS
 from parley.errors import LlmUnusable

@@ -10,9 +10,9 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
-from actors.chat.project_context import search_shared_documents
-from actors.profile.corrections import plan_correction
-from actors.profile.forms import Form
+from actors.chatting.project_context import search_shared_documents
+from actors.knowing.profile.corrections import plan_correction
+from actors.knowing.profile.forms import Form
 from actors.twin import Twin
 from ingestion.connectors.calendars import build_snapshot
 from ingestion.pipeline import IngestionPipeline

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from openai.types.shared import chat_model
 
-from actors.judging.prompts import SURE_RULE
-from actors.profile.memories import as_stored
+from actors.knowing.profile.memories import as_stored
+from actors.representing.judging.prompts import SURE_RULE
 from ingestion.extraction.job import EXTRACT
 from memory.postgres import Postgres
 from memory.retrieval.postgres_index import PostgresIndex

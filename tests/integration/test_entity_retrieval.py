@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
-from actors.chat.retrieval import RetrievalRequest
+from actors.chatting.retrieval import RetrievalRequest
 from ingestion.entities import EntityExtractor, select_backends
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError

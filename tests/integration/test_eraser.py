@@ -9,7 +9,7 @@ from unittest.mock import patch
 import psycopg
 import pytest
 
-from actors.twin_memory import _SNAPSHOT_SCHEMA
+from actors.knowing.twin_memory import _SNAPSHOT_SCHEMA
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
@@ -120,7 +120,7 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
     eraser = make_eraser(harness, rewrite_after_s=3600)
     old, _ = await state_facts(harness, uid, ["I keep axolotls", "I breed newts"])
     await harness.activate(uid)
-    with patch("actors.twin_memory._SNAPSHOT_INTERVAL", 1):
+    with patch("actors.knowing.twin_memory._SNAPSHOT_INTERVAL", 1):
         await harness.project_everything()
 
     await eraser.erase(old)
@@ -138,7 +138,7 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
 async def test_a_secret_outlasts_the_request_for_secrecy(harness: TwinHarness, interval: int) -> None:
     messages = ("I love karaoke.", "Keep that private.")
     uid = await harness.person(f"secret-{interval}")
-    with patch("actors.twin_memory._SNAPSHOT_INTERVAL", interval):
+    with patch("actors.knowing.twin_memory._SNAPSHOT_INTERVAL", interval):
         twin = await harness.activate(uid)
         for id, message in zip("ab", messages, strict=True):
             await harness.say(uid, message, "talk", id)

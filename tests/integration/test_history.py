@@ -9,9 +9,9 @@ import psycopg
 import pytest
 import pytest_asyncio
 
-from actors.chat.retrieval import RetrievalRequest
-from actors.indexing import Indexer
-from actors.reconciliation import ProjectionAuditor
+from actors.chatting.retrieval import RetrievalRequest
+from actors.knowing.indexing import Indexer
+from actors.knowing.reconciliation import ProjectionAuditor
 from memory.encoders.embedding import LocalEmbedder
 from memory.retrieval.catalogue import is_history
 from memory.retrieval.namespace import Namespace
@@ -101,7 +101,7 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     uid = await harness.person("late")
     journal = harness.adapters.journal
     await harness.upload(uid, CHAT, make_export("Late", 210))
-    monkeypatch.setattr("actors.twin_memory._BATCH_SIZE", 205)
+    monkeypatch.setattr("actors.knowing.twin_memory._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
         patch.setattr(harness.adapters.index, "set_vectors", fail)
         await (await harness.activate(uid)).memory.observe([])  # leaves a snapshot that is ahead of the projections
@@ -170,7 +170,7 @@ async def test_an_empty_index_answers_by_words_and_is_then_embedded_without_a_ne
 async def test_a_large_twin_answers_while_its_index_is_built(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("actors.twin_memory._MAX_AWAITED_EVENTS", 5)
+    monkeypatch.setattr("actors.knowing.twin_memory._MAX_AWAITED_EVENTS", 5)
     uid = await harness.person("lars")
     await harness.upload(uid, CHAT, make_export("Lars", 20))
     await (await harness.activate(uid)).memory.observe([])

@@ -11,7 +11,7 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
-from actors.profile.memories import build_memories
+from actors.knowing.profile.memories import build_memories
 from ingestion.entities import EntityExtraction
 from ingestion.events.mentions import MentionTagger
 from ingestion.pipeline import IngestionPipeline

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from actors.chat.project_context import search_shared_documents
+from actors.chatting.project_context import search_shared_documents
 from ingestion.pipeline import IngestionPipeline
 from ingestion.steps.replacing import answer_replacement
 from memory.journal.listings import Listings

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from actors.chat.project_context import search_shared_documents
+from actors.chatting.project_context import search_shared_documents
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import NewFile

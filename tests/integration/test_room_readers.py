@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from actors.judging.answers import record_answer
+from actors.representing.judging.answers import record_answer
 from memory import embedded_postgres
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore

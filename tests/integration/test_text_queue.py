@@ -12,7 +12,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 import pytest_asyncio
 
-from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
+from actors.chatting.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
 from ingestion.steps.replacing import answer_replacement

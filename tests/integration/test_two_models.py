@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.relevance import WRITE_SEARCHES
+from actors.knowing.relevance import WRITE_SEARCHES
 from parley.errors import LlmError
 from parley.llm.cached import meter_and_cache
 from parley.llm.job import Job

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 import pytest_asyncio
 
-from actors.judging.judge import Judge
+from actors.representing.judging.judge import Judge
 from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue, TextState
@@ -168,7 +168,9 @@ async def test_a_note_beside_a_history_is_awaited_while_it_can_be_read(ana: Memb
 
 async def test_a_post_over_budget_does_not_prolong_the_wait(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
     adapters = ana.harness.adapters
-    monkeypatch.setattr("actors.recording.Recorder.record", AsyncMock(side_effect=LlmOverBudget("It is spent.")))
+    monkeypatch.setattr(
+        "actors.knowing.recording.Recorder.record", AsyncMock(side_effect=LlmOverBudget("It is spent."))
+    )
     post = WordsPosted(project=ana.uid, text="Good morning.")
     new = NewEvent(stream=twin_address(ana.uid), key="post", occurred_at=adapters.clock.now(), event=post)
     await adapters.journal.append([new], new_transaction())

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from actors.dependencies import Principal, TwinDependencies
+from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.chat import ChatTurnInput, build_message_event

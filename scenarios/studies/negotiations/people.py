@@ -4,7 +4,7 @@ from pathlib import Path
 
 from pydantic import Field
 
-from actors.profile.memories import build_memories
+from actors.knowing.profile.memories import build_memories
 from memory.retrieval.windows import locate_message
 from negotiation.debate.commands import StatePosition
 from parley.llm.answers import ask, ask_and_read, compose_prompt

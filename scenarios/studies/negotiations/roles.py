@@ -4,7 +4,7 @@ from collections.abc import AsyncGenerator, Generator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from actors.prompts import OBJECTION_PROMPT
+from actors.representing.prompts import OBJECTION_PROMPT
 from parley.cost import report_cost
 from parley.errors import LlmCutOff, LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.ports import ChatMessage, ChatModel

@@ -4,7 +4,7 @@ import asyncio
 from random import Random
 from typing import Any, NamedTuple
 
-from actors.judging.threads import scores_inline
+from actors.representing.judging.threads import scores_inline
 from parley.errors import RequestError
 from parley.system.processes import reduce_garbage_collection
 from scenarios.simulation.policy import LIES, Liar

@@ -1,7 +1,7 @@
 """Ends or confirms a person's old limits, when a room has asked whether they still hold."""
 
-from actors.profile_editor import ProfileEditor
-from actors.twin_memory import TwinMemory
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.twin_memory import TwinMemory
 from negotiation.shared.limits import NO, YES
 from parley.identity import new_transaction
 from parley.profile.entries import Change

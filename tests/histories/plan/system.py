@@ -10,9 +10,9 @@ from types import SimpleNamespace
 from typing import Any, cast, override
 from unittest.mock import AsyncMock
 
-from actors.judging.facts import FactChecker
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.representing.judging.facts import FactChecker
 from negotiation.challenges import derive_challenge_id
 from negotiation.commands import Command, VacateSeat
 from negotiation.debate.commands import Object

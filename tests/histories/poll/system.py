@@ -8,8 +8,8 @@ from itertools import count
 from types import SimpleNamespace
 from typing import Any
 
-from actors.profile.forms import Form
-from actors.profile_editor import ProfileEditor
+from actors.knowing.profile.forms import Form
+from actors.knowing.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest

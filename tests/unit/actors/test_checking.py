@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from actors.judging.judge import Judge, frame_question
-from actors.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.representing.judging.judge import Judge, frame_question
 from actors.twin import Twin
 from parley.attributes import Price
 from parley.errors import LlmTooLarge, LlmUnavailable

@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from actors.chat.project_context import SharedContext
-from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
-from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from actors.chatting.project_context import SharedContext
+from actors.knowing.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from actors.representing.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from parley.events.twin import ChoiceMade, Forgotten, TwinEvent
 from parley.identity import derive_event_id

@@ -3,7 +3,7 @@
 import threading
 from unittest.mock import AsyncMock, MagicMock
 
-from actors.reconciliation import ProjectionAuditor
+from actors.knowing.reconciliation import ProjectionAuditor
 
 
 async def test_memories_are_not_read_in_the_event_loop() -> None:

@@ -9,10 +9,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.sayable import select_sayable
-from actors.profile.budget import select_entries
-from actors.similarity import SimilarityService
-from actors.speaking_llm import MAX_NOTE_ENTRIES
+from actors.chatting.sayable import select_sayable
+from actors.knowing.profile.budget import select_entries
+from actors.knowing.similarity import SimilarityService
+from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest
 from parley.errors import LlmTooLarge, RetrievalError

@@ -9,11 +9,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
-from actors.selection import EntrySelector
-from actors.speaking import Speaker
-from actors.speaking_llm import MAX_NOTE_ENTRIES
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.selection import EntrySelector
+from actors.representing.speaking import Speaker
+from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable

@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.learning import ChoiceLearner
-from actors.speaking import WRITE_OBJECTION
-from actors.speaking_llm import WRITE_REPLY
+from actors.advising.learning import ChoiceLearner
+from actors.representing.speaking import WRITE_OBJECTION
+from actors.representing.speaking_llm import WRITE_REPLY
 from actors.twin import Twin
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, WordsPosted

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from actors.profile.summaries import SessionSummary, WrittenSummary, summarise_session
+from actors.knowing.profile.summaries import SessionSummary, WrittenSummary, summarise_session
 from parley.errors import LlmError, LlmUnavailable
 from parley.identity import make_chat_key
 from parley.journal import StoredEvent

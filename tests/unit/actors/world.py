@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
-from actors.dependencies import Principal, TwinDependencies
+from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.ontology import STRUCTURAL_RELATIONS
 from graph.projection import build_project_facts

@@ -11,7 +11,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from actors.profile.validity import resolve_entries
+from actors.knowing.profile.validity import resolve_entries
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.llm import MAX_BATCH_CHARS

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from actors.profile.validity import resolve_entries
+from actors.knowing.profile.validity import resolve_entries
 from offline.extraction.extractor import OfflineExtractor
 from parley.errors import LlmUnusable
 from parley.profile.entries import ProfileEntry, Statement

@@ -9,8 +9,8 @@ import pytest
 from fpdf import FPDF
 from PIL import ExifTags, Image
 
-from actors.profile.citations import cite_entries
-from actors.profile.validity import resolve_entries
+from actors.knowing.profile.citations import cite_entries
+from actors.knowing.profile.validity import resolve_entries
 from ingestion.parsers.dating import date_document
 from ingestion.parsers.media import pictures
 from ingestion.parsers.office.parser import read_timestamps

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.fold import ProfileFold
 from ingestion.events.appointments import build_appointment_events
 from ingestion.events.normalise import build_document_events
 from ingestion.events.upload import UploadContext

@@ -2,7 +2,7 @@
 
 import pytest
 
-from actors.judging.passages import retrieve_passages
+from actors.knowing.passages import retrieve_passages
 from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim

@@ -10,7 +10,7 @@ from typing import cast
 
 import pytest
 
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.fold import ProfileFold
 from ingestion.events.appointments import build_appointment_events
 from ingestion.events.normalise import build_document_events
 from ingestion.events.upload import UploadContext

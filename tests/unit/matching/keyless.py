@@ -1,6 +1,6 @@
 """Put typed entries and a list of options to the offline matcher."""
 
-from actors.judging.request import MatchRequest
+from actors.representing.judging.request import MatchRequest
 from offline.matching.matcher import OfflineMatcher
 from parley.options import Option, OptionList, make_option
 from parley.profile.entries import Profile

@@ -4,7 +4,8 @@ import json
 from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
-from actors.judging.request import MatchRequest, Passage
+from actors.knowing.passages import Passage
+from actors.representing.judging.request import MatchRequest
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
 from parley.records import Evidence, Value

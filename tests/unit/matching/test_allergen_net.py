@@ -2,7 +2,7 @@
 
 import pytest
 
-from actors.judging.facts import names_allergen
+from actors.representing.judging.facts import names_allergen
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from actors.judging.facts import FactChecker
+from actors.representing.judging.facts import FactChecker
 from parley.options import Expense, Facts, Meeting, Option, make_option
 from parley.profile.agenda import check_interval
 from parley.profile.entries import Profile

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from actors.advising.suggestions import SUGGEST
-from actors.judging.llm import BATCH_SIZE, check_ability
-from actors.judging.request import MatchRequest, MatchResult
+from actors.representing.judging.llm import BATCH_SIZE, check_ability
+from actors.representing.judging.request import MatchRequest, MatchResult
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.options import Dish, Facts, Option, Task, make_option
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy

@@ -7,11 +7,11 @@ from typing import override
 
 import pytest
 
-from actors import similarity
-from actors.judging.request import MatchRequest
-from actors.judging.threads import run_scoring
-from actors.similarity import SimilarityService
-from actors.speaking import get_liked
+from actors.knowing import similarity
+from actors.knowing.similarity import SimilarityService
+from actors.representing.judging.request import MatchRequest
+from actors.representing.judging.threads import run_scoring
+from actors.representing.speaking import get_liked
 from offline.matching.matcher import find_likes
 from offline.twin.jobs import OfflineTwinJobs
 from parley.attributes import Price

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from actors.profile.selection import select_for_project
-from actors.profile.validity import resolve_entries
+from actors.knowing.profile.selection import select_for_project
+from actors.knowing.profile.validity import resolve_entries
 from parley.events.project import LineMarked
 from parley.options import KEEP_AS_IT_IS, Task
 from parley.plan import LineMark

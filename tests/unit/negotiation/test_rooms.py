@@ -6,8 +6,8 @@ from unittest.mock import patch
 
 import pytest
 
-from actors.faithfulness import measure_faithfulness
-from actors.learning import ChoiceLearner
+from actors.advising.learning import ChoiceLearner
+from actors.representing.faithfulness import measure_faithfulness
 from negotiation.commands import AcceptBallot, CastVote, LeaveToTwin, TakeSeat
 from negotiation.rooms import Rooms
 from negotiation.shared.seats import ApprovalNeeded, NotSeated

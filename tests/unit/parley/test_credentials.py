@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.chat.retrieval import RetrievalRequest
-from actors.profile import fold as profile_fold
+from actors.chatting.retrieval import RetrievalRequest
+from actors.knowing.profile import fold as profile_fold
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy

@@ -9,10 +9,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from actors.chat.job import ANSWER
-from actors.chat.llm import DetectedCommand
-from actors.chat.tool_calls import build_reply_schema
-from actors.judging.llm import JUDGE
+from actors.chatting.job import ANSWER
+from actors.chatting.llm import DetectedCommand
+from actors.chatting.tool_calls import build_reply_schema
+from actors.representing.judging.llm import JUDGE
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROPOSE

@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from pydantic_core import to_json
 
-from actors.profile.forms import Form
+from actors.knowing.profile.forms import Form
 from actors.twin import Twin
 from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest

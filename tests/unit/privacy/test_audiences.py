@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from actors.profile.forms import Form
+from actors.knowing.profile.forms import Form
 from actors.twin import Twin
 from parley.profile.conditions import Conditional
 from parley.profile.entries import Change, Statement

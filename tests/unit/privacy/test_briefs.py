@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from actors.brief import MemberBrief, TwinAnswer
-from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
+from actors.representing.brief import MemberBrief, TwinAnswer
+from actors.representing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
@@ -179,7 +179,7 @@ async def test_an_answer_rests_on_its_citations_and_is_logged(
 
 
 async def test_each_wording_is_logged_once_for_each_asker(band: Group, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("actors.brief.MAX_WANTS", 2)
+    monkeypatch.setattr("actors.representing.brief.MAX_WANTS", 2)
     for topic in ["karaoke and jazz", "jazz and tea", "tea and karaoke"] * 2:
         await band.twins["ana"].brief(PROJECT, topic, asker="ben")
         await band.twins["ana"].brief(PROJECT, topic, program="scheduler")

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.profile.forms import Form
+from actors.knowing.profile.forms import Form
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope

@@ -9,8 +9,8 @@ from unittest.mock import patch
 import pytest
 from pydantic_core import to_json
 
-from actors.profile.forms import Form
-from actors.twin_memory import TwinMemory
+from actors.knowing.profile.forms import Form
+from actors.knowing.twin_memory import TwinMemory
 from negotiation.debate.state import Debate
 from negotiation.shared.messages import write_comment, write_note, write_withdrawal
 from negotiation.shared.reader import Reader
@@ -317,9 +317,9 @@ async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> No
     await post(table, "ana", "The zqxposted place has a terrace.")
 
     with (
-        patch("actors.judging.judge._BRIEF_TOKENS", 0),
-        patch("actors.judging.judge.retrieve_passages", return_value=()),
-        patch("actors.selection.EntrySelector.rank", return_value=[]),
+        patch("actors.representing.judging.judge._BRIEF_TOKENS", 0),
+        patch("actors.representing.judging.judge.retrieve_passages", return_value=()),
+        patch("actors.knowing.selection.EntrySelector.rank", return_value=[]),
         patch.object(table.model, "complete", wraps=table.model.complete) as complete,
     ):
         await table.debate()

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from parley.events.project import MessagePosted

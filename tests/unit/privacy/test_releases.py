@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from actors.chat.interface import AnswerRequest, Reply, TextSink
-from actors.profile.forms import Form
-from actors.profile.releases import ReleaseOverview, SourceRelease
+from actors.chatting.interface import AnswerRequest, Reply, TextSink
+from actors.knowing.profile.forms import Form
+from actors.knowing.profile.releases import ReleaseOverview, SourceRelease
 from parley.chat import Answer
 from parley.events.imports import FilesLinked
 from parley.events.room import ResultReached, VerdictsGiven

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from actors.brief import TwinAnswer
+from actors.representing.brief import TwinAnswer
 from parley.chat import Answer
 from tests.fakes.scripted import Scenario
 from tests.unit.actors.world import PROJECT

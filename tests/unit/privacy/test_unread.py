@@ -5,9 +5,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.confirmation import REST_NOT_RECORDED
-from actors.profile.fold import ProfileFold
-from actors.profile.unread_questions import ask_about_unread
+from actors.chatting.confirmation import REST_NOT_RECORDED
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.profile.unread_questions import ask_about_unread
 from offline.chat.generator import NOTHING_READ
 from parley.errors import LlmOverBudget, LlmUnavailable
 from parley.events.imports import FileUnread
@@ -203,7 +203,7 @@ async def test_a_message_that_fails_after_a_confirmation_asks_again(group: Group
 async def test_a_room_waits_for_a_post_unless_the_budget_is_spent(
     group: Group, monkeypatch: pytest.MonkeyPatch, error: type[LlmUnavailable], status: str
 ) -> None:
-    monkeypatch.setattr("actors.recording.Recorder.record", AsyncMock(side_effect=error("Not now.")))
+    monkeypatch.setattr("actors.knowing.recording.Recorder.record", AsyncMock(side_effect=error("Not now.")))
     await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
 
     room = await group.read(await group.decide("Pizza", "Salad"), "ben")

@@ -7,9 +7,9 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from actors.judging.request import MatchRequest, MatchResult
-from actors.profile.forms import Form
-from actors.profile.value_summary import build_summary
+from actors.knowing.profile.forms import Form
+from actors.knowing.profile.value_summary import build_summary
+from actors.representing.judging.request import MatchRequest, MatchResult
 from actors.twin import Twin
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError

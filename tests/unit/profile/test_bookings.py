@@ -2,7 +2,7 @@
 
 import pytest
 
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.fold import ProfileFold
 from parley.events.imports import CalendarCovered
 from parley.events.twin import TwinEvent
 from parley.journal import StoredEvent

@@ -2,7 +2,7 @@
 
 import pytest
 
-from actors.profile.forms import Form
+from actors.knowing.profile.forms import Form
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
-from actors.chat.request import build_request
-from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.consolidation.batches import SMALL_REQUEST_CHARS
-from actors.consolidation.consolidator import MANY_ENTRIES, MAX_FAILURES_IN_A_ROW, MAX_REQUEST_CHARS
-from actors.profile.corrections import build_correction
-from actors.profile.disclosure import DisclosurePolicy
+from actors.chatting.request import build_request
+from actors.chatting.retrieval import RetrievalRequest, Retrieved
+from actors.knowing.consolidation.batches import SMALL_REQUEST_CHARS
+from actors.knowing.consolidation.consolidator import MANY_ENTRIES, MAX_FAILURES_IN_A_ROW, MAX_REQUEST_CHARS
+from actors.knowing.profile.corrections import build_correction
+from actors.knowing.profile.disclosure import DisclosurePolicy
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.events.twin import EntriesLinked, PreferenceStated
 from parley.identity import new_transaction

@@ -8,8 +8,8 @@ from uuid import uuid4
 
 import pytest
 
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold, Snapshot
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold, Snapshot
 from parley.events.chat import MessageSent
 from parley.events.twin import (
     Confided,

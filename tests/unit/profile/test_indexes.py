@@ -6,10 +6,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from actors.profile import validity
-from actors.profile.citations import SourceIndex, is_source
-from actors.profile.fold import drop_credential_entries
-from actors.profile.typed_links import share_subject
+from actors.knowing.profile import validity
+from actors.knowing.profile.citations import SourceIndex, is_source
+from actors.knowing.profile.fold import drop_credential_entries
+from actors.knowing.profile.typed_links import share_subject
 from parley.profile.tastes import Preference
 from parley.records import Evidence, Span
 from tests.profiles import NOW, make_entry, make_profile

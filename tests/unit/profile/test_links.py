@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.profile.corrections import plan_correction, plan_inherited_secrets
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
-from actors.profile.forms import Form, plan_form
-from actors.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
+from actors.knowing.profile.corrections import plan_correction, plan_inherited_secrets
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.profile.forms import Form, plan_form
+from actors.knowing.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.project import SentencesWithheld

@@ -8,9 +8,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.occasions import JudgedOccasions
-from actors.profile.selection import select_for_question
-from actors.profile.validity import resolve_entries
+from actors.knowing.occasions import JudgedOccasions
+from actors.knowing.profile.selection import select_for_question
+from actors.knowing.profile.validity import resolve_entries
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmUnavailable
 from parley.options import Option

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from actors.profile.validity import resolve_entries
+from actors.knowing.profile.validity import resolve_entries
 from parley.profile.claims import is_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from actors.profile.citations import cite_value
+from actors.knowing.profile.citations import cite_value
 from parley.attributes import Price
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade

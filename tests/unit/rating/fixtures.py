@@ -4,10 +4,10 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
-from actors.judging.judge import Judge
-from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, add_leanings, cite_limit
-from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.fold import ProfileFold
+from actors.representing.judging.judge import Judge
+from actors.representing.judging.request import MatchRequest, MatchResult, OptionMatcher, add_leanings, cite_limit
 from actors.twin import Twin
 from parley.attributes import Price
 from parley.options import Expense, Facts, Meeting, Option, OptionList, make_option

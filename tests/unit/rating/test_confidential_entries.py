@@ -6,7 +6,7 @@ from typing import Any, cast
 
 import pytest
 
-from actors.judging.judge import Judge
+from actors.representing.judging.judge import Judge
 from actors.twin import Twin
 from negotiation.config import RoomRequest
 from parley.errors import RequestError

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from actors.judging.conflicts import drop_plain_views
+from actors.representing.judging.conflicts import drop_plain_views
 from negotiation.conflicts import describe_closing, lies_ahead
 from parley.attributes import Price
 from parley.options import Expense, Facts, Task

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from actors.judging.judge import Judge
-from actors.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.representing.judging.judge import Judge
 from parley.profile.conditions import Conditional
 from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy

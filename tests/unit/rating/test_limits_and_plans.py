@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from actors.judging.facts import FactChecker
-from actors.judging.workload import measure_workload
+from actors.representing.judging.facts import FactChecker
+from actors.representing.judging.workload import measure_workload
 from parley.attributes import Price
 from parley.options import Expense, Facts, Task, make_option
 from parley.profile.entries import Profile, ProfileEntry

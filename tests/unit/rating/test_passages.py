@@ -5,11 +5,10 @@ from uuid import uuid4
 
 import pytest
 
-from actors.judging.evidence import present_evidence
-from actors.judging.passages import MAX_PASSAGES, retrieve_passages
-from actors.judging.request import Passage
-from actors.profile.fold import ProfileFold
-from actors.profile.visibility import Use
+from actors.knowing.passages import MAX_PASSAGES, Passage, retrieve_passages
+from actors.knowing.profile.fold import ProfileFold
+from actors.knowing.profile.visibility import Use
+from actors.representing.judging.evidence import present_evidence
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten

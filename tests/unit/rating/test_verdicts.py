@@ -6,10 +6,10 @@ from typing import Any, cast
 
 import pytest
 
-from actors.judging.answers import record_answer
-from actors.judging.judge import Judge
-from actors.judging.times import list_busy_times
-from actors.profile.fold import ProfileFold
+from actors.knowing.profile.fold import ProfileFold
+from actors.representing.judging.answers import record_answer
+from actors.representing.judging.judge import Judge
+from actors.representing.judging.times import list_busy_times
 from parley.llm.cause import limit_llm_time
 from parley.options import Facts, Option, Task, make_option
 from parley.profile.calendars import Busy, KnownBusy

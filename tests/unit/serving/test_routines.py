@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from actors.profile.corrections import find_entry
+from actors.knowing.profile.corrections import find_entry
 from parley.errors import RequestError
 from parley.profile.calendars import Busy, KnownBusy
 from parley.profile.entries import Profile

@@ -4,9 +4,9 @@ import json
 from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
-from actors.chat.interface import AnswerRequest, ChatPassage
-from actors.chat.prompts import OUTCOME_PROMPT
-from actors.discretion import Chances
+from actors.chatting.interface import AnswerRequest, ChatPassage
+from actors.chatting.prompts import OUTCOME_PROMPT
+from actors.representing.discretion import Chances
 from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile

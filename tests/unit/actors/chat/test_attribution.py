@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from actors.discretion import Chances
+from actors.representing.discretion import Chances
 from parley.events.project import PassageShared
 from parley.events.twin import ResultRemembered
 from parley.identity import project_address

@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.commands import CAN_BE_UNDONE
-from actors.chat.confirmation import UNCLEAR_AUTHOR
+from actors.chatting.commands import CAN_BE_UNDONE
+from actors.chatting.confirmation import UNCLEAR_AUTHOR
 from parley.errors import RetrievalError
 from tests.fakes.evidence import read_items
 from tests.unit.actors.chat.support import (

@@ -3,11 +3,11 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from actors.chat.interface import discard_text
-from actors.chat.llm import LlmAnswerGenerator
-from actors.chat.request import build_request
-from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.fold import ProfileFold
+from actors.chatting.interface import discard_text
+from actors.chatting.llm import LlmAnswerGenerator
+from actors.chatting.request import build_request
+from actors.chatting.retrieval import RetrievalRequest, Retrieved
+from actors.knowing.profile.fold import ProfileFold
 from parley.errors import LlmTooLarge
 from parley.events.chat import MessageSent
 from parley.identity import twin_address

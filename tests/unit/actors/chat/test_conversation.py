@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from actors.chat import retrieval
-from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED
-from actors.chat.prompts import PARTIAL_PROFILE_NOTE
+from actors.chatting import retrieval
+from actors.chatting.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED
+from actors.chatting.prompts import PARTIAL_PROFILE_NOTE
 from graph.ontology import Label, Relation, twin
 from offline.chat.generator import NOTHING_READ
 from offline.text.sentence_types import keep_statements
@@ -157,7 +157,7 @@ async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(worl
 
 
 async def test_messages_are_found_and_forgotten_while_the_projections_lag(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("actors.twin_memory.TwinMemory.observe", AsyncMock())
+    monkeypatch.setattr("actors.knowing.twin_memory.TwinMemory.observe", AsyncMock())
     world = make_world()
     question = "What is the code word?"
     assert "walrus" in (await send(world, "The code word is walrus.", question)).full_text
@@ -249,7 +249,7 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
 async def test_a_questions_searches_are_one_pass_over_the_entries(monkeypatch: pytest.MonkeyPatch) -> None:
     world = make_world()
     await send(world, "I love sushi.")
-    monkeypatch.setattr("actors.selection.MAX_DETAILED", 0)
+    monkeypatch.setattr("actors.knowing.selection.MAX_DETAILED", 0)
     twin = await world.twin("ana")
     selector = twin.memory.selector
     monkeypatch.setattr(selector, "find_nearest", scan := AsyncMock(wraps=selector.find_nearest))

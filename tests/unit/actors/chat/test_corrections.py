@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from actors.profile.corrections import list_corrected_views
+from actors.knowing.profile.corrections import list_corrected_views
 from parley.chat import Answer
 from parley.profile.tastes import Preference
 from serving.jobs import build_answerer, build_extractor

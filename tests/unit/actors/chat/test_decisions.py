@@ -118,7 +118,7 @@ async def test_only_members_get_decisions(members: list[str], asker: str, monkey
 
 
 async def test_an_inquiry_reads_as_much_of_the_plan_as_fits(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("actors.brief._MAX_PLAN_CHARS", 250)
+    monkeypatch.setattr("actors.representing.brief._MAX_PLAN_CHARS", 250)
     group = await Group.create(ana="I love fences.", ben="")
     await group.allow_everything("ana")
     await group.world.amend_plan(FENCE, GARDEN, HEDGE)

@@ -4,7 +4,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.project_context import SharedContext
+from actors.chatting.project_context import SharedContext
 from memory.retrieval.namespace import Namespace
 from parley.events.twin import Retracted
 from parley.profile.facts import PersonalFact

@@ -7,10 +7,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.interface import AnswerRequest, ChatPassage, CommandTarget, discard_text
-from actors.chat.job import check_ability
-from actors.chat.llm import LlmAnswerGenerator, select_with_llm
-from actors.chat.rendering import build_messages, select_evidence
+from actors.chatting.interface import AnswerRequest, ChatPassage, CommandTarget, discard_text
+from actors.chatting.job import check_ability
+from actors.chatting.llm import LlmAnswerGenerator, select_with_llm
+from actors.chatting.rendering import build_messages, select_evidence
 from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable

@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.interface import ChatPassage, Reply, discard_text
-from actors.chat.toolbox import DONT_KNOW, SEARCH_LABEL
+from actors.chatting.interface import ChatPassage, Reply, discard_text
+from actors.chatting.toolbox import DONT_KNOW, SEARCH_LABEL
 from offline.chat.generator import ABILITIES, ONLY_SEARCHED, OfflineAnswerGenerator
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy

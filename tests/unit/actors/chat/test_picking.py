@@ -2,8 +2,8 @@
 
 import pytest
 
-from actors.chat.commands import find_picked
-from actors.chat.confirmation import (
+from actors.chatting.commands import find_picked
+from actors.chatting.confirmation import (
     LIMITS_LINK,
     PROFILE_LINK,
     REST_NOT_RECORDED,

@@ -7,9 +7,9 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from actors.chat import llm
-from actors.chat.retrieval import Retrieval
-from actors.selection import EntrySelector
+from actors.chatting import llm
+from actors.chatting.retrieval import Retrieval
+from actors.knowing.selection import EntrySelector
 from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 
 
@@ -27,7 +27,7 @@ async def test_retrieval_time_ends_at_the_first_prompt_and_leaves_out_the_llm(
 
         monkeypatch.setattr(owner, name, run)
 
-    monkeypatch.setattr("actors.chat.stopwatch.perf_counter", clock)
+    monkeypatch.setattr("actors.chatting.stopwatch.perf_counter", clock)
     charge(Retrieval, "load_citations", 1)
     charge(Retrieval, "gather", 2)
     charge(EntrySelector, "rank", 4)
@@ -37,7 +37,7 @@ async def test_retrieval_time_ends_at_the_first_prompt_and_leaves_out_the_llm(
     count = AsyncMock()
     world = make_world(ScriptedModel("[command]", '{"command": null}', "Soup. [chat] [no statement]"))
     world.dependencies = replace(world.dependencies, count_retrieval=count)
-    with caplog.at_level(logging.INFO, "actors.twin_chat"):
+    with caplog.at_level(logging.INFO, "actors.chatting.twin_chat"):
         assert (await send(world, "What shall I cook?")).text == "Soup."
 
     count.assert_awaited_once_with(15)

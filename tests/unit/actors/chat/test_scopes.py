@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from actors.profile.forms import Form
+from actors.knowing.profile.forms import Form
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
 from parley.profile.money import PriceLimit

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 
 import pytest
 
-from actors.chat.retrieval import Retrieval, RetrievalRequest
-from actors.chat.tool_calls import parse_call
-from actors.dependencies import Principal
+from actors.chatting.retrieval import Retrieval, RetrievalRequest
+from actors.chatting.tool_calls import parse_call
+from actors.hosting.dependencies import Principal
 from parley.schedule import DateRange
 from tests.unit.actors.chat.support import ScriptedModel, make_world
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.workspace import OwnTask, ToolResult, Workspace
+from actors.chatting.workspace import OwnTask, ToolResult, Workspace
 from parley.errors import LlmUnavailable, RequestError
 from parley.profile.extraction import PreferenceExtractor
 from parley.records import Evidence

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from actors.chat.workspace import ParticipantReport, ToolResult, ToolTarget, Workspace
+from actors.chatting.workspace import ParticipantReport, ToolResult, ToolTarget, Workspace
 from parley.chat import GroupQuestion, PageLink
 from parley.records import Evidence
 from tests.fakes.evidence import read_items

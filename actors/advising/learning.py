@@ -1,0 +1,189 @@
+"""Builds the journal events by which a twin learns from its person's votes and choices."""
+
+from collections.abc import Awaitable, Callable
+from datetime import datetime
+
+from actors.hosting.dependencies import ChatJournal
+from actors.representing.judging.answers import record_answer
+from parley.events.twin import ChoiceMade, Corrected, PredictionChecked, Retracted
+from parley.identity import derive_id, room_address, twin_address
+from parley.journal import NewEvent, StoredEvent, select_events
+from parley.options import OptionList
+from parley.ports import Clock
+from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption, Review
+from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, PredictionLesson, ReviewLesson, VoteLesson
+from parley.rooms.submissions import Vote
+from parley.text.credentials import has_credentials
+
+_REVIEW_SCORES: dict[Review, float] = {"agreed": CHOSEN_SCORE, "ask_me": CHOSEN_SCORE / 2, "objected": 0}
+
+
+class ChoiceLearner:
+    """Implements `parley.ports.Learner`. It only reads the journal: a twin applies the events when it catches up.
+
+    Args:
+        next_time: Takes a person's ID, and returns the current time, moved past their latest input.
+    """
+
+    def __init__(
+        self,
+        journal: ChatJournal,
+        clock: Clock,
+        next_time: Callable[[str], Awaitable[datetime]],
+    ) -> None:
+        self._journal = journal
+        self._clock = clock
+        self._next_time = next_time
+
+    async def build_events(self, lesson: Lesson) -> list[NewEvent]:
+        """Build the events from which twins learn a room's lesson, and forget what it replaces."""
+        match lesson:
+            case AgreementLesson():
+                return await self._build_agreement_events(lesson)
+            case LimitLesson():
+                return await self._build_answer_events(lesson)
+            case VoteLesson():
+                return await self._build_vote_events(lesson)
+            case PredictionLesson():
+                return [self._build_prediction(lesson)]
+            case ReviewLesson():
+                return await self._build_review_events(lesson)
+
+    async def build_choice_events(self, uid: str, decision: OwnChoice, own_words: str = "") -> list[NewEvent]:
+        """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
+
+        The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
+        The same choice again gives the same event. A changed mind is measured against the twin's first prediction.
+        """
+        earlier = await self._list_choices(uid, decision.subject)
+        if earlier:
+            last = earlier[-1].event.decision
+            before = {option.label: option for option in last.options}
+            rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
+            is_same = (rated, decision.why, decision.is_agreement) == (last.options, last.why, last.is_agreement)
+            if is_same and await self._is_still_valid(earlier[-1]):
+                return [earlier[-1]]
+            decision = decision.replace(options=rated)
+
+        text = f"{own_words}\n\n{decision.why}".strip()
+        event = ChoiceMade(decision=decision.replace(private=has_credentials(text)), own_words=text)
+        key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
+
+        stream = twin_address(uid)
+        events: list[NewEvent] = [NewEvent(stream=stream, key=key, occurred_at=decision.at, event=event)]
+        if earlier:
+            retraction = Retracted(ids=tuple(str(choice.id) for choice in earlier))
+            events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
+        return events
+
+    def _build_prediction(self, lesson: PredictionLesson) -> NewEvent:
+        """Build the event of a hit or a miss. A later answer on the same subject has the same key, and adds nothing."""
+        room = lesson.question.room
+        event = PredictionChecked(
+            room=room, question=lesson.question.text, answer=lesson.answer, is_right=lesson.is_right, sure=lesson.sure
+        )
+        key = f"prediction:{derive_id('prediction', room, lesson.subject).hex}"
+        return NewEvent(stream=twin_address(lesson.person), key=key, occurred_at=self._clock.now(), event=event)
+
+    async def _build_agreement_events(self, lesson: AgreementLesson) -> list[NewEvent]:
+        """Build the events by which a twin remembers that its person accepted a room's adopted wording."""
+        decision = OwnChoice(
+            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
+            question=lesson.question,
+            options=(RatedOption(label=lesson.wording, score=CHOSEN_SCORE),),
+            at=await self._next_time(lesson.person),
+            is_agreement=True,
+        )
+        return await self.build_choice_events(lesson.person, decision)
+
+    async def _build_review_events(self, lesson: ReviewLesson) -> list[NewEvent]:
+        """Build the events by which a twin learns whether it was right to settle. Only a first answer is counted."""
+        at = await self._next_time(lesson.person)
+        choice = OwnChoice(
+            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
+            question=lesson.question,
+            options=(RatedOption(label=lesson.wording, score=_REVIEW_SCORES[lesson.answer]),),
+            at=at,
+            review=lesson.answer,
+        )
+        is_right = lesson.answer == "agreed"
+        checked = PredictionChecked(
+            room=lesson.room, question=lesson.question, answer=lesson.answer, is_right=is_right, sure=lesson.sure
+        )
+        counted = NewEvent(
+            stream=twin_address(lesson.person), key=f"review:{lesson.room}", occurred_at=at, event=checked
+        )
+        return [*await self.build_choice_events(lesson.person, choice), counted]
+
+    async def _build_vote_events(self, lesson: VoteLesson) -> list[NewEvent]:
+        """Build the events from which a twin learns its person's vote, one for each list that the vote marks.
+
+        Each holds the person's marks beside the twin's ratings, if it has any. The first has the reason. What the
+        replaced vote taught about any other list is retracted.
+        """
+        question = lesson.question
+        uid = lesson.vote.person
+        why = lesson.why
+
+        events: list[NewEvent] = []
+        for listed in question.lists:
+            subject = f"{room_address(question.room)}#{listed.name}"
+            if rated := _list_marked(lesson.vote, listed, lesson):
+                decision = OwnChoice(
+                    subject=subject,
+                    question=f"{question.text} ({listed.name})" if len(question.lists) > 1 else question.text,
+                    options=rated,
+                    at=await self._next_time(uid),
+                    why=why,
+                    is_secret=question.is_secret,
+                )
+                events += await self.build_choice_events(uid, decision)
+                why = ""
+            elif lesson.replaced and _list_marked(lesson.replaced, listed, lesson):
+                events += map(self._build_withdrawal, await self._list_choices(uid, subject))
+        return events
+
+    async def _build_answer_events(self, lesson: LimitLesson) -> list[NewEvent]:
+        """Build the events by which a twin remembers whether an option is possible despite its person's limits."""
+        answer = lesson.answer
+        question = lesson.question
+        option = lesson.option
+        if option.label not in question.list_labels():  # "Yes" alone would not tell the person what they answered.
+            option = option.replace(text=f"{question.text} {option.label}")
+
+        at = await self._next_time(answer.person)
+        decision = record_answer(option, answer.limits, at, possible=answer.is_possible, room=question.room)
+        return await self.build_choice_events(answer.person, decision) if answer.limits else []
+
+    async def _list_choices(self, uid: str, subject: str) -> list[StoredEvent[ChoiceMade]]:
+        """List a person's stored choices on one matter. For a vote, `subject` is "room/ID#list"."""
+        found = await self._journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
+        return [choice for choice in found if choice.event.decision.subject == subject]
+
+    async def _is_still_valid(self, choice: NewEvent) -> bool:
+        """Return whether a stored choice has been neither retracted nor ended by its person."""
+        trail = await self._journal.read_trail(str(choice.id))
+        is_ended = any(
+            correction.change in ("not_me", "not_any_more") for correction in select_events(trail, Corrected)
+        )
+        return not is_ended and not select_events(trail, Retracted)
+
+    def _build_withdrawal(self, choice: NewEvent) -> NewEvent:
+        """Build the event that retracts a stored choice."""
+        return NewEvent(
+            stream=choice.stream,
+            key=f"retracted:withdrawn:{choice.id}",
+            occurred_at=self._clock.now(),
+            event=Retracted(ids=(str(choice.id),)),
+        )
+
+
+def _list_marked(vote: Vote, listed: OptionList, lesson: VoteLesson) -> tuple[RatedOption, ...]:
+    """List the options of a list that a vote marks, with its own ideas, each beside the twin's rating."""
+    marks = {mark.option: mark.rating for mark in vote.marks}
+    options = {option.id: option for option in (*listed.options, *vote.proposed.get(listed.name, ()))}
+    return tuple(
+        RatedOption(label=option.label, score=marks[id], expected=lesson.expected.get_verdict(id).expected_score)
+        for id, option in options.items()
+        if id in marks
+    )
