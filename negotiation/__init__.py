@@ -1,1 +1,1 @@
-"""Rooms. Each is a `debate` or a `poll`, on what they have `shared`. The modules beside those serve either kind."""
+"""Rooms, in which twins negotiate and people decide. Each is a `debate` or a `poll`. Start at `rooms`."""

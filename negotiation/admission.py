@@ -6,9 +6,9 @@ from datetime import datetime
 from negotiation.debate.commands import check_closing
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
-from negotiation.shared.journal import build_submission_events
-from negotiation.shared.messages import build_comment_events
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.journal import build_submission_events
+from negotiation.room_state.messages import build_comment_events
+from negotiation.room_state.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.events.room import ActionRecorded, Submitted

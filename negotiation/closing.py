@@ -4,17 +4,17 @@ import logging
 from collections.abc import Awaitable, Callable, Collection
 from datetime import datetime
 
-from negotiation.adoption import build_amendment
 from negotiation.debate.schedule import find_next_pass, find_renewal
 from negotiation.debate.state import Debate
+from negotiation.plan.adoption import build_amendment
 from negotiation.records import state_result
-from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline, is_postponed_by
-from negotiation.shared.ending import RoundEnd, find_close_reason
-from negotiation.shared.journal import RoomJournal, RoundSuperseded
-from negotiation.shared.lifecycle import list_lasting_questions
-from negotiation.shared.panel import RoundContext
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline, find_retry, has_noted_deadline, is_postponed_by
+from negotiation.room_state.ending import RoundEnd, find_close_reason
+from negotiation.room_state.journal import RoomJournal, RoundSuperseded
+from negotiation.room_state.lifecycle import list_lasting_questions
+from negotiation.room_state.state import RoomHistory
 from negotiation.summary import add_summary
+from negotiation.twins.panel import RoundContext
 from parley.errors import BookingConflict, ClosingConflict, PlanConflict, RequestError, ServerError
 from parley.events.room import ResultReached, RoundFailed, Submitted
 from parley.events.twin import ResultRemembered

@@ -11,11 +11,11 @@ from typing import override
 from negotiation.debate.commands import read_answer, require_proposal
 from negotiation.poll.ballot import Ballot
 from negotiation.poll.count import LEAVE_TO_TWIN
-from negotiation.shared.inputs import RoomCommand, RoomInput
-from negotiation.shared.limits import read_limit_answer
-from negotiation.shared.messages import write_comment, write_hiding, write_note
-from negotiation.shared.seats import Approval, is_needed, require_seat, require_speaker
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.inputs import RoomCommand, RoomInput
+from negotiation.room_state.limits import read_limit_answer
+from negotiation.room_state.messages import write_comment, write_hiding, write_note
+from negotiation.room_state.seats import Approval, is_needed, require_seat, require_speaker
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import StoredEvent
 from parley.options import Option

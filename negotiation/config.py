@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.poll.rules.registry import get_rule
-from negotiation.shared.names import distinguish_names, quote_unsafe_name
-from negotiation.shared.parsing.checks import prepare_lists
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.checks import prepare_lists
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
+from negotiation.room_state.names import distinguish_names, quote_unsafe_name
 from parley.attributes import RoomRules, Topic
 from parley.clock import backdate
 from parley.context import ProjectContext

@@ -5,8 +5,8 @@ An edited option is a new one, so no vote reaches an option that its person has 
 
 from collections.abc import Sequence
 
-from negotiation.shared.parsing.checks import prepare_lists
-from negotiation.shared.parsing.interface import ParseRequest, QuestionParser
+from negotiation.questions.checks import prepare_lists
+from negotiation.questions.interface import ParseRequest, QuestionParser
 from parley.options import Facts, OptionList
 from parley.rooms.config import RoomConfig
 from parley.rooms.requests import ListRequest

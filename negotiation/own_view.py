@@ -7,10 +7,10 @@ from negotiation.debate.state import Debate
 from negotiation.poll.ballot import Ballot
 from negotiation.poll.state import Poll
 from negotiation.poll.view import PollView
-from negotiation.shared.config_changes import was_removed
-from negotiation.shared.messages import write_withdrawal
-from negotiation.shared.reader import Reader, VisibleRoom
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.config_changes import was_removed
+from negotiation.room_state.messages import write_withdrawal
+from negotiation.room_state.reader import Reader, VisibleRoom
+from negotiation.room_state.state import RoomHistory
 from parley.options import Option
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question

@@ -9,8 +9,8 @@ from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView, describe_firmness
 from negotiation.poll.headline import state_poll_result
 from negotiation.poll.record import complete_record
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from parley.options import Option
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion

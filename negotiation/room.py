@@ -22,12 +22,12 @@ from negotiation.debate.queue import PassQueue
 from negotiation.debate.rounds import DebateRound
 from negotiation.debate.schedule import request_turn
 from negotiation.poll.rounds import PollRound
-from negotiation.shared.deadline import find_llm_time, is_closing
-from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
-from negotiation.shared.panel import ActivateTwin, LoadZones, Panel, ProjectRecords, RoundContext
-from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.turns import Chat, ChatTeam
+from negotiation.questions.interface import QuestionParser
+from negotiation.room_state.deadline import find_llm_time, is_closing
+from negotiation.room_state.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.summary import summarise_room
+from negotiation.twins.panel import ActivateTwin, LoadZones, Panel, ProjectRecords, RoundContext
+from negotiation.twins.turns import Chat, ChatTeam
 from parley.errors import RequestError
 from parley.events.room import RoomSummarised, StepStarted
 from parley.llm.cause import limit_llm_time
@@ -38,7 +38,7 @@ from parley.rooms.results import Result
 
 def form_group_chat(people: Sequence[str]) -> ChatTeam:
     """Return an AutoGen team for these people's twins. This is the `Chat` of a server."""
-    from negotiation.shared.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
+    from negotiation.twins.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 
     return GroupChat(people)
 

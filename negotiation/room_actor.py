@@ -7,7 +7,7 @@ from contextlib import AbstractAsyncContextManager
 from itertools import count
 
 from negotiation.room import Room
-from negotiation.shared.journal import RoomSuspended, is_transient
+from negotiation.room_state.journal import RoomSuspended, is_transient
 from parley.errors import Fenced
 from parley.system.concurrency import Backoff
 

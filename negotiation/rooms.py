@@ -12,16 +12,16 @@ from datetime import datetime
 from functools import partial
 
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
-from negotiation.challenges import build_challenge
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
 from negotiation.debate.commands import Object
 from negotiation.debate.lessons import check_prediction
+from negotiation.plan.challenges import build_challenge
 from negotiation.poll.lessons import find_lesson
-from negotiation.shared.inputs import RoomInput
-from negotiation.shared.journal import build_guest_seats, build_opening
-from negotiation.shared.reader import Reader
-from negotiation.shared.seats import SEATING_EVENTS, build_seat_events
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.inputs import RoomInput
+from negotiation.room_state.journal import build_guest_seats, build_opening
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.seats import SEATING_EVENTS, build_seat_events
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from parley.errors import ClosingConflict, InvalidEventError, PlanConflict, RequestError
 from parley.events.project import MemberLeft

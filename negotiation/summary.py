@@ -3,13 +3,13 @@
 from datetime import datetime
 from functools import partial
 
-from negotiation.conflicts import describe_closing, find_expiry, span_decision
 from negotiation.debate import count
 from negotiation.debate.state import Debate
+from negotiation.plan.conflicts import describe_closing, find_expiry, span_decision
 from negotiation.poll.state import Poll, get_turnout
 from negotiation.records import state_result
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.state import RoomHistory
 from parley.events.room import ResultReached, Submitted, VerdictsGiven
 from parley.options import Facts
 from parley.rooms.outcomes import Attendance, Turnout

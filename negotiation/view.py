@@ -15,13 +15,13 @@ from negotiation.debate.view import DebateView
 from negotiation.own_view import OwnView
 from negotiation.poll.state import Poll
 from negotiation.poll.view import PollView
+from negotiation.questions.interface import QuestionParser
+from negotiation.questions.understanding import Understanding, describe_understanding
 from negotiation.records import build_record, describe_for_person
-from negotiation.shared.conversation import Contribution
-from negotiation.shared.deadline import find_deadline, is_closing
-from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.reader import Reader, VisibleRoom
-from negotiation.shared.state import RoomHistory, Round
-from negotiation.shared.understanding import Understanding, describe_understanding
+from negotiation.room_state.conversation import Contribution
+from negotiation.room_state.deadline import find_deadline, is_closing
+from negotiation.room_state.reader import Reader, VisibleRoom
+from negotiation.room_state.state import RoomHistory, Round
 from negotiation.summary import count_answers
 from parley.context import ProjectContext
 from parley.cost import PricedCost

@@ -17,8 +17,8 @@ from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.volatile_index import VolatileIndex
+from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
-from negotiation.shared.advice import AdviceReader
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError

@@ -265,7 +265,7 @@ def _list_tests(settings: Settings) -> dict[ModelChoice, dict[str, AbilityTest]]
     from actors.representing.speaking_llm import WRITE_POSITION
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
-    from negotiation.shared.parsing.job import PARSE
+    from negotiation.questions.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
     tests = defaultdict[ModelChoice, dict[str, AbilityTest]](lambda: {"context length": context})

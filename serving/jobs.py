@@ -11,8 +11,8 @@ from actors.representing.judging.request import OptionMatcher
 from ingestion.extraction.job import LlmExtractor
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.job import LlmParser
+from negotiation.questions.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.questions.job import LlmParser
 from parley.ports import ChatModel, Embedder
 from parley.profile.extraction import PreferenceExtractor
 from parley.rooms.debate import Thresholds

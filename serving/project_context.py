@@ -8,8 +8,8 @@ from actors.chatting.project_context import read_conversation, search_shared_doc
 from memory.journal.project_context import ContextStore, MessageStore
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from parley.context import BriefedDecision, CitedBudget, ContextCitation, ProjectBriefing
 from parley.description import format_day
 from parley.events.room import ProposalMade

@@ -9,7 +9,7 @@ from typing import override
 
 from cryptography.fernet import Fernet, InvalidToken
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.questions.interface import ParsedQuestion, ParseRequest, QuestionParser
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.settings import Settings

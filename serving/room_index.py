@@ -11,9 +11,9 @@ from functools import cached_property
 from pydantic import TypeAdapter, ValidationError
 
 from memory.journal.events import PostgresJournal, RoomQuery
-from negotiation.conflicts import AskTwin, RoomConflict, build_decision_query, find_conflict, lies_ahead
-from negotiation.shared.journal import find_opening
-from negotiation.shared.state import RoomHistory
+from negotiation.plan.conflicts import AskTwin, RoomConflict, build_decision_query, find_conflict, lies_ahead
+from negotiation.room_state.journal import find_opening
+from negotiation.room_state.state import RoomHistory
 from negotiation.summary import summarise_room
 from parley.errors import InvalidEventError, RequestError
 from parley.events.room import RoomOpened

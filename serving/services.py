@@ -16,8 +16,8 @@ from memory.journal.feedback import FeedbackStore
 from memory.journal.membership import MembershipStore
 from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
+from negotiation.questions.interface import QuestionParser
 from negotiation.rooms import Rooms
-from negotiation.shared.parsing.interface import QuestionParser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.settings.groups import MAX_REPLICA_REQUESTS

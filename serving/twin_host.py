@@ -21,8 +21,8 @@ from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
 from memory.metrics import MetricsStore
 from memory.notifications.inbox import InboxStore
+from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
-from negotiation.shared.advice import AdviceReader
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases

@@ -1,7 +1,7 @@
 """Build rooms' configurations without an LLM."""
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.shared.parsing.lists import take_as_given
+from negotiation.questions.lists import take_as_given
 from offline.questions.parser import parse_question
 from parley.rooms.config import RoomConfig
 

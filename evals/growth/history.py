@@ -17,7 +17,7 @@ from evals.growth.chat_export import FILE_NAME, OWNER, generate_export
 from evals.growth.team import ANA, PAGE, PEOPLE, PROJECT, Team
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from negotiation.shared.messages import compose_message
+from negotiation.room_state.messages import compose_message
 from parley.clock import SystemClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction

@@ -29,7 +29,7 @@ from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.encoders.embedding import FloatArray
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.settings import load_settings
 from serving.app import create_app
 from serving.notifications.worker import NotificationWorker
@@ -197,8 +197,8 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
             "serving.request_counter.RequestCounter.flush_periodically": AsyncMock(),
             "serving.api.personal_data._PROJECTION_WAIT_S": 0,
-            "negotiation.shared.journal.RoomJournal.write_answer": RoomJournal.write,
-            "negotiation.shared.journal.HEARTBEAT_INTERVAL_S": 3600,
+            "negotiation.room_state.journal.RoomJournal.write_answer": RoomJournal.write,
+            "negotiation.room_state.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.knowing.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "actors.knowing.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
             # The style of so few texts changes by chance, and each change would rewrite its memory.

@@ -5,11 +5,11 @@ from typing import override
 
 from negotiation.debate.count import DECLINE, TELL_THEM, list_own_vetoers
 from negotiation.debate.state import Debate
-from negotiation.shared.inputs import RoomCommand, RoomInput
-from negotiation.shared.limits import read_limit_answer
-from negotiation.shared.messages import write_comment, write_confidence, write_position
-from negotiation.shared.seats import require_seat, require_speaker
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.inputs import RoomCommand, RoomInput
+from negotiation.room_state.limits import read_limit_answer
+from negotiation.room_state.messages import write_comment, write_confidence, write_position
+from negotiation.room_state.seats import require_seat, require_speaker
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal, announce

@@ -6,9 +6,9 @@ from typing import Literal
 
 from negotiation.debate.phases import Phase
 from negotiation.debate.state import Debate
-from negotiation.shared.deadline import is_closing
-from negotiation.shared.ending import count_expected
-from negotiation.shared.limits import NO, ask_if_possible, list_pending
+from negotiation.room_state.deadline import is_closing
+from negotiation.room_state.ending import count_expected
+from negotiation.room_state.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
 from parley.rooms.budgets import find_broken_budget

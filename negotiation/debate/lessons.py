@@ -1,7 +1,7 @@
 """Compares a person's answer with their twin's verdict or guess. `actors/advising/learning.py` records the result."""
 
 from negotiation.debate.state import Debate
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.rooms.lessons import Lesson, PredictionLesson
 from parley.rooms.submissions import Agreed, GuessAnswered, Objected
 from parley.rooms.verdicts import predict_side

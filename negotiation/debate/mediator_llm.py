@@ -9,7 +9,7 @@ from pydantic import Field
 
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.prompts import FACTS_PROMPT, PROBE_PROMPT, compose_instructions
-from negotiation.shared.written_facts import WrittenFacts, find_person, read_facts
+from negotiation.questions.written_facts import WrittenFacts, find_person, read_facts
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmRefusal
 from parley.identity import derive_id

@@ -26,11 +26,11 @@ from negotiation.debate.review import (
 )
 from negotiation.debate.schedule import awaits_answers, find_halfway
 from negotiation.debate.state import Debate
-from negotiation.shared.conversation import Conversation
-from negotiation.shared.deadline import is_closing, may_propose
-from negotiation.shared.journal import RoomJournal, RoundSuperseded
-from negotiation.shared.panel import Panel
-from negotiation.shared.turns import (
+from negotiation.room_state.conversation import Conversation
+from negotiation.room_state.deadline import is_closing, may_propose
+from negotiation.room_state.journal import RoomJournal, RoundSuperseded
+from negotiation.twins.panel import Panel
+from negotiation.twins.turns import (
     MAX_HEARD,
     MAX_SPEAKERS,
     ChatTeam,

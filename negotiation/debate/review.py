@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from negotiation.debate.exchange import list_told
 from negotiation.debate.mediator import Briefing, Move, Setback
 from negotiation.debate.state import Debate
-from negotiation.shared.panel import Panel
-from negotiation.shared.turns import run_together
+from negotiation.twins.panel import Panel
+from negotiation.twins.turns import run_together
 from parley.errors import LlmFailure, LlmOverBudget, LlmUnavailable
 from parley.options import split_lines
 from parley.rooms.budgets import find_broken_budget

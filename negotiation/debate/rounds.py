@@ -14,11 +14,11 @@ from negotiation.debate.passes import Pass, build_check_events
 from negotiation.debate.review import ask_for_check, build_draft
 from negotiation.debate.schedule import find_next_pass, find_payer, is_pass_due
 from negotiation.debate.state import Debate
-from negotiation.shared.deadline import may_propose
-from negotiation.shared.ending import RoundEnd, find_close_reason
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.panel import MAX_RENEWALS, Panel
-from negotiation.shared.turns import Chat, run_together
+from negotiation.room_state.deadline import may_propose
+from negotiation.room_state.ending import RoundEnd, find_close_reason
+from negotiation.room_state.journal import RoomJournal
+from negotiation.twins.panel import MAX_RENEWALS, Panel
+from negotiation.twins.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.llm.cause import charge_to
 from parley.rooms.config import CloseReason

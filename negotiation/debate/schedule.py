@@ -7,8 +7,8 @@ from typing import NamedTuple
 from negotiation.debate.phases import Phase
 from negotiation.debate.queue import Ticket
 from negotiation.debate.state import Debate
-from negotiation.shared.deadline import find_deadline, may_propose
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline, may_propose
+from negotiation.room_state.state import RoomHistory
 from parley.events.room import Submitted
 from parley.journal import StoredEvent, select_events
 from parley.rooms.budgets import find_broken_budget

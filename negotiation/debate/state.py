@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from negotiation.debate.phases import Phase, Progress
-from negotiation.shared.limits import correct_verdict
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.limits import correct_verdict
+from negotiation.room_state.state import RoomHistory
 from parley.events.room import (
     MessageWritten,
     NoteExtended,

@@ -18,8 +18,8 @@ from negotiation.debate.count import (
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
-from negotiation.shared.ending import count_expected
-from negotiation.shared.reader import Reader, VisibleRoom
+from negotiation.room_state.ending import count_expected
+from negotiation.room_state.reader import Reader, VisibleRoom
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.card import CardReader, build_card, repeats_headline
 from parley.rooms.proposals import Proposal, announce

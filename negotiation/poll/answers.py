@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from negotiation.shared.limits import correct_verdict
+from negotiation.room_state.limits import correct_verdict
 from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.public_poll import Answer
 from parley.rooms.submissions import Left, LeftToTwin, LimitAnswered, Mark, Removed, Submission, Vote

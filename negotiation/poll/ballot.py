@@ -5,9 +5,9 @@ from zoneinfo import ZoneInfo
 
 from negotiation.poll.answers import NO_BELOW, RATINGS, find_answer, list_rows
 from negotiation.poll.state import Poll
-from negotiation.shared.limits import correct_verdict
-from negotiation.shared.reader import Reader, VisibleRoom
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.limits import correct_verdict
+from negotiation.room_state.reader import Reader, VisibleRoom
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.options import MAX_OPTIONS, MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.public_poll import Answer, BallotRow, BallotSection

@@ -6,7 +6,7 @@ from datetime import datetime
 from negotiation.poll.answers import list_rows
 from negotiation.poll.lists import ListCount, ListDecision
 from negotiation.poll.state import Poll
-from negotiation.shared.limits import ask_if_possible, list_pending
+from negotiation.room_state.limits import ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import derive_id
 from parley.options import Option, OptionList, join_options

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from zoneinfo import ZoneInfo
 
-from negotiation.shared.parsing.lists import make_time_option
+from negotiation.questions.lists import make_time_option
 from parley.options import Option
 from parley.schedule import Interval, span_days
 

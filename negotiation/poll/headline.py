@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from negotiation.poll.state import get_turnout
 from negotiation.poll.view import PollView
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.description import join_phrases
 from parley.options import Option
 from parley.rooms.outcomes import Outcome

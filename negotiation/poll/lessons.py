@@ -1,7 +1,7 @@
 """Finds what twins should learn from a poll's input. `actors/advising/learning.py` turns that into their events."""
 
 from negotiation.poll.state import Poll
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.rooms.lessons import Lesson, LimitLesson, PredictionLesson, VoteLesson
 from parley.rooms.submissions import LeftToTwin, LimitAnswered, Submission, Vote
 from parley.rooms.verdicts import predict_side

@@ -10,7 +10,7 @@ from negotiation.poll.rules.methods import TieBreaker, build_matrix
 from negotiation.poll.rules.registry import select_winner
 from negotiation.poll.state import Poll
 from negotiation.poll.tasks.split import split_tasks
-from negotiation.shared.keeping import KEEPING_LIST
+from negotiation.room_state.keeping import KEEPING_LIST
 from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Attendance, Outcome

@@ -9,8 +9,8 @@ from negotiation.poll.headline import REASONS_FOR_NONE, begin_sentence, write_he
 from negotiation.poll.rules.registry import describe_win
 from negotiation.poll.state import get_turnout
 from negotiation.poll.view import PollView
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from parley.description import join_phrases
 from parley.errors import LlmFailure
 from parley.rooms.budgets import find_broken_budget

@@ -15,12 +15,12 @@ from negotiation.poll.count import Count, ask_blindly, list_overruled
 from negotiation.poll.days import list_free_days
 from negotiation.poll.lists import ListCount
 from negotiation.poll.state import Poll
-from negotiation.shared.deadline import may_propose
-from negotiation.shared.ending import RoundEnd, find_close_reason
-from negotiation.shared.journal import RoomJournal, RoundSuperseded
-from negotiation.shared.panel import MAX_RENEWALS, Panel
-from negotiation.shared.state import Round
-from negotiation.shared.turns import Chat, list_heard, list_speakers, run_together
+from negotiation.room_state.deadline import may_propose
+from negotiation.room_state.ending import RoundEnd, find_close_reason
+from negotiation.room_state.journal import RoomJournal, RoundSuperseded
+from negotiation.room_state.state import Round
+from negotiation.twins.panel import MAX_RENEWALS, Panel
+from negotiation.twins.turns import Chat, list_heard, list_speakers, run_together
 from parley.events.room import OptionsAdded, VerdictsGiven
 from parley.journal import select
 from parley.llm.cause import charge_to

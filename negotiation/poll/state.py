@@ -5,8 +5,8 @@ from dataclasses import replace
 from functools import cached_property
 
 from negotiation.poll.answers import OWN_WORD, Answers, list_rows, read_answers
-from negotiation.shared.ending import count_expected
-from negotiation.shared.state import RoomHistory, Round
+from negotiation.room_state.ending import count_expected
+from negotiation.room_state.state import RoomHistory, Round
 from parley.identity import is_sample
 from parley.options import MAX_RATING, Option, OptionList
 from parley.rooms.outcomes import PersonResponse, Turnout

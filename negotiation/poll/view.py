@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 
 from negotiation.poll.answers import find_answer
 from negotiation.poll.state import Poll
-from negotiation.shared.keeping import describe_change
-from negotiation.shared.reader import Reader, VisibleRoom
-from negotiation.shared.state import RoomHistory, Round
+from negotiation.room_state.keeping import describe_change
+from negotiation.room_state.reader import Reader, VisibleRoom
+from negotiation.room_state.state import RoomHistory, Round
 from parley.options import NO_OPINION, Option, OptionList
 from parley.rooms.outcomes import Attendance
 from parley.rooms.public import PublicAttendance

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from typing import override
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.lists import SEVERAL, list_slots, make_motion, merge_list
+from negotiation.questions.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.questions.lists import SEVERAL, list_slots, make_motion, merge_list
 from offline.questions.lists import (
     ListItem,
     drop_dots,

@@ -8,8 +8,8 @@ from functools import lru_cache
 from dateutil.tz import datetime_exists
 
 from ingestion.parsers.dates.date_forms import NUMBER
-from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.lists import Hours, TimeWindow
+from negotiation.questions.interface import ParseRequest
+from negotiation.questions.lists import Hours, TimeWindow
 from offline.questions.lists import ListItem, drop_dots, remove, search, split
 from offline.text.durations import parse_minutes, remove_durations
 from offline.text.numerals import COUNT, parse_count

@@ -17,7 +17,7 @@ from actors.representing.discretion import Utterances
 from actors.representing.judging.judge import Judge
 from actors.representing.judging.request import MatchRequest, OptionMatcher
 from actors.representing.speaking import LogSources, Speaker, get_liked
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.interface import ParseRequest
 from offline.matching.matcher import find_likes
 from offline.questions.parser import parse_question
 from offline.text.labels import read_heading

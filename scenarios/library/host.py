@@ -15,13 +15,13 @@ from negotiation.debate.mediator import Mediator
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
+from negotiation.questions.job import PlanParser
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.job import PlanParser
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import run_together
+from negotiation.twins.turns import run_together
 from negotiation.view import RoomView
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing

@@ -14,8 +14,8 @@ from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
 from negotiation.poll.state import Poll
 from negotiation.records import format_markdown
-from negotiation.shared.messages import write_withdrawal
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.messages import write_withdrawal
+from negotiation.room_state.state import RoomHistory
 from negotiation.summary import list_silent
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs

@@ -14,7 +14,7 @@ from actors.knowing.profile.link_review import EntryLink, list_links
 from actors.knowing.profile.replacement_questions import ask_about_replacements
 from actors.representing.faithfulness import Faithfulness, measure_faithfulness
 from ingestion.folders import list_files, name_file
-from negotiation.shared.names import quote_unsafe_name
+from negotiation.room_state.names import quote_unsafe_name
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.events.chat import MessageSent

@@ -13,12 +13,12 @@ from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
 from negotiation.debate.mediator import Mediator
 from negotiation.poll.rules.registry import load_rule
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import Chat, PlainTeam
+from negotiation.twins.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import VerdictsGiven

@@ -8,7 +8,7 @@ from itertools import batched
 
 from actors.twin import Twin
 from memory.notifications.conflicts import ConflictStore
-from negotiation.conflicts import RoomConflict
+from negotiation.plan.conflicts import RoomConflict
 from parley.errors import ServerError
 from parley.rooms.outcomes import Question
 from serving.api.operation import operation

@@ -13,7 +13,7 @@ from actors.knowing.twin_memory import TwinMemory
 from memory.accounts.agents import PLANNER_PREFIX
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
-from negotiation.shared.conversation import Contribution, Conversation
+from negotiation.room_state.conversation import Contribution, Conversation
 from parley.errors import InvalidEventError
 from parley.events.room import MessageWritten, PositionWritten, RoundStarted, Submitted
 from parley.events.twin import Disclosed

@@ -7,8 +7,8 @@ import segno
 from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
-from negotiation.shared.config_changes import check_can_join, has_expected_size
-from negotiation.shared.reader import Reader
+from negotiation.room_state.config_changes import check_can_join, has_expected_size
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId

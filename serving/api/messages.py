@@ -11,11 +11,11 @@ from memory.journal.project_context import MessageStore, StoredMessage
 from negotiation.commands import CorrectNote, HideMessage, PostComment
 from negotiation.debate.commands import RequestPass, StatePosition
 from negotiation.own_view import OwnView
-from negotiation.shared.messages import (
+from negotiation.room_state.messages import (
     build_reply_error,
     compose_message,
 )
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.clock import backdate
 from parley.errors import RequestError

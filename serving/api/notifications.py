@@ -11,7 +11,7 @@ from actors.advising.text import summarise_advice
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, AccountKind, InboxStore, NotificationKind
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from parley.errors import RequestError, VoteError
 from parley.identity import UID_PATTERN, parse_owner
 from parley.people import Person

@@ -16,7 +16,7 @@ from actors.chatting.twin_chat import build_answer_event
 from actors.chatting.workspace import OwnTask, ToolResult, join_results
 from actors.knowing.twin_memory import TwinMemory
 from memory.notifications.inbox import InboxStore
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from parley.chat import PageLink
 from parley.errors import RequestError
 from parley.events.chat import MessageSent

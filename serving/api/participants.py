@@ -3,7 +3,7 @@
 from pydantic import ConfigDict, Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
-from negotiation.shared.config_changes import check_can_remove
+from negotiation.room_state.config_changes import check_can_remove
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id

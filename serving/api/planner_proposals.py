@@ -5,8 +5,8 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.challenges import derive_challenge_id
-from negotiation.shared.reader import Reader
+from negotiation.plan.challenges import derive_challenge_id
+from negotiation.room_state.reader import Reader
 from parley.identity import RoomId
 from parley.plan import Decision
 from serving.api.operation import operation, route

@@ -9,8 +9,8 @@ from actors.representing.brief import MemberBrief, TwinAnswer
 from actors.representing.comparison import BriefPoint, BriefQuote, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
-from negotiation.shared.names import distinguish_names
-from negotiation.shared.parsing.job import SUGGEST_QUESTIONS, SuggestedQuestions
+from negotiation.questions.job import SUGGEST_QUESTIONS, SuggestedQuestions
+from negotiation.room_state.names import distinguish_names
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS

@@ -6,7 +6,7 @@ from typing import ClassVar, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
-from negotiation.shared.parsing.job import PlanParser
+from negotiation.questions.job import PlanParser
 from parley.attributes import Price
 from parley.errors import RequestError
 from parley.identity import ProjectId, Title

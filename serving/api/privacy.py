@@ -9,7 +9,7 @@ from actors.knowing.profile.disclosure import DisclosureOut
 from actors.knowing.profile_editor import ProfileEditor
 from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.identity import ProjectId, RoomId, new_transaction
 from parley.options import Option, join_options

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.marks import admit_mark, admit_task, check_due, find_own_task
+from negotiation.plan.marks import admit_mark, admit_task, check_due, find_own_task
 from negotiation.records import escape_markdown
 from parley.attributes import Phrase
 from parley.description import format_day, format_period

@@ -12,7 +12,7 @@ from memory.journal.listings import list_invitees
 from memory.journal.planners import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
-from negotiation.shared.names import distinguish_names
+from negotiation.room_state.names import distinguish_names
 from parley.context import ProjectBudget
 from parley.errors import RequestError
 from parley.events.project import NoteAdded

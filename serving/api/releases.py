@@ -8,8 +8,8 @@ from pydantic import ConfigDict, Field
 from actors.knowing.profile.releases import SourceRelease, Topics
 from actors.knowing.profile_editor import ProfileEditor
 from memory.journal.listings import Listings
-from negotiation.shared.reader import Reader
-from negotiation.shared.seats import require_speaker
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.seats import require_speaker
 from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address

@@ -6,14 +6,14 @@ from statistics import mode
 from zoneinfo import ZoneInfo
 
 from memory.notifications.inbox import InboxStore
-from negotiation.challenges import find_obstacle
 from negotiation.config import (
     RoomEnvironment,
     RoomRequest,
     build_room_config,
     make_parse_request,
 )
-from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.plan.challenges import find_obstacle
+from negotiation.questions.interface import QuestionParser
 from negotiation.view import RoomState
 from parley.description import describe_zone
 from parley.errors import RequestError

@@ -18,10 +18,10 @@ from memory.journal.receipts import RoomTask
 from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.questions.understanding import Understanding, describe_understanding
 from negotiation.records import format_markdown
-from negotiation.shared.reader import Reader
-from negotiation.shared.seats import require_seat
-from negotiation.shared.understanding import Understanding, describe_understanding
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.seats import require_seat
 from negotiation.view import RoomState, RoomView
 from parley.attributes import RoomRules, Topic
 from parley.errors import RequestError, ServerError

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from pydantic import ConfigDict, Field
 
-from negotiation.challenges import derive_challenge_id, find_obstacle
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Object
+from negotiation.plan.challenges import derive_challenge_id, find_obstacle
 from parley.errors import RequestError
 from parley.identity import RoomId, derive_id, fit_title, room_address
 from parley.llm.cause import bind_cause, current_cause

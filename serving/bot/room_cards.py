@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address

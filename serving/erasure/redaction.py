@@ -11,7 +11,7 @@ from typing import Self
 from zoneinfo import ZoneInfo
 
 from memory.erasure.payloads import dump_event, map_texts, walk_objects
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,

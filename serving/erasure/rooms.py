@@ -6,7 +6,7 @@ from memory.erasure.dependents import erase_answers
 from memory.erasure.payloads import dump_event, get_event_id, map_texts, walk_objects
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.project import PlanAmended
 from parley.events.room import RoomOpened, VerdictsGiven

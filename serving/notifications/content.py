@@ -14,9 +14,9 @@ from memory.notifications.inbox import Notification
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
 from negotiation.records import describe_for_person
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from parley.description import format_day, format_period
 from parley.identity import sanitize_title
 from parley.options import Option

@@ -4,7 +4,7 @@ from pydantic import Field
 
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
-from negotiation.challenges import find_obstacle
+from negotiation.plan.challenges import find_obstacle
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address
 from parley.profile.decisions import Review

@@ -8,8 +8,8 @@ from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
 from negotiation.poll.view import find_leader
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.state import RoomHistory, Round
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.state import RoomHistory, Round
 from negotiation.summary import list_offered_times, list_silent
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select

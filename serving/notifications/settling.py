@@ -4,7 +4,7 @@ from memory.journal.events import PostgresJournal
 from negotiation.debate.count import find_response, has_part
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events.twin import ConsentChanged
 from parley.identity import room_address, twin_address
 from serving.room_index import read_listed_room

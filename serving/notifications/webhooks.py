@@ -16,7 +16,7 @@ from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, re
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.events import PostgresJournal
 from memory.notifications.subscriptions import WebhookDelivery, WebhookStore
-from negotiation.shared.journal import find_opening
+from negotiation.room_state.journal import find_opening
 from parley import settings
 from parley.clock import SystemClock
 from parley.events.project import DecisionChallenged

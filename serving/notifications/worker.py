@@ -12,7 +12,7 @@ from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.notifications.push import PushStore
 from memory.postgres import Postgres
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.identity import parse_owner, room_address
 from parley.settings import Settings
 from parley.system.concurrency import Backoff

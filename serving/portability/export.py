@@ -19,7 +19,7 @@ from memory.erasure.references import blank_answer
 from memory.files.originals import OriginalStore
 from memory.journal.text_queue import TextState
 from memory.journal.uploads import FileState, ReadingState
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn

@@ -19,12 +19,12 @@ from actors.knowing.twin_memory import TwinMemory
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
-from negotiation.conflicts import ANY_TIME, add_margin
 from negotiation.debate.state import Debate
+from negotiation.plan.conflicts import ANY_TIME, add_margin
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.panel import ProjectRecords, load_briefing
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import list_heard
+from negotiation.twins.panel import ProjectRecords, load_briefing
+from negotiation.twins.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, FileUnread

@@ -20,7 +20,7 @@ from memory.accounts.links import SeatStore
 from negotiation.debate.queue import PassQueue
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
-from negotiation.shared.journal import RoomJournal, find_opening
+from negotiation.room_state.journal import RoomJournal, find_opening
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.llm.cause import bind_cause

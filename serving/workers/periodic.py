@@ -21,7 +21,7 @@ from memory.journal.connections import POLL_TASK
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from memory.postgres import Postgres
-from negotiation.shared.journal import find_opening
+from negotiation.room_state.journal import find_opening
 from parley.clock import SystemClock
 from parley.errors import LlmError, RequestError, ServerError, SyncError
 from parley.events.chat import SessionSummarised

@@ -11,7 +11,7 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
-from negotiation.shared.journal import build_opening
+from negotiation.room_state.journal import build_opening
 from parley.errors import Fenced, RequestError
 from parley.events.room import RoundFailed, RoundStarted, StepStarted, Submitted
 from parley.journal import NewEvent

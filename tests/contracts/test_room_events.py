@@ -6,8 +6,8 @@ import pytest
 
 from memory.journal.events import PostgresJournal
 from negotiation.commands import CastVote
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from parley.events.room import ResultReached
 from parley.journal import select_events

@@ -26,7 +26,7 @@ _PRELOADED = [
     "graph.graphiti_graph",
     "ingestion.parsers.registry",
     "memory.retrieval.mem0_store",
-    "negotiation.shared.group_chat",
+    "negotiation.twins.group_chat",
     "parley.llm.provider",
     "langchain.embeddings",
     "mem0",

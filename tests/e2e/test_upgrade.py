@@ -17,7 +17,7 @@ from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from memory.stored_format import FOLDED
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.clock import FixedClock
 from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import TimeBooked

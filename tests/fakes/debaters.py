@@ -9,9 +9,9 @@ from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.reader import Reader
 from negotiation.view import RoomState
 from parley.errors import LlmError, LlmFailure, LlmRefusal, VoteError
 from parley.options import Facts, Option

@@ -10,10 +10,10 @@ from negotiation.commands import AnswerQuestion, Command, read_command
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.records import format_markdown
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal, build_opening, build_submission_events
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal, build_opening, build_submission_events
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
+from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.clock import FixedClock
 from parley.errors import VoteError

@@ -15,11 +15,11 @@ from negotiation.debate.view import DebateView
 from negotiation.poll.answers import Answers
 from negotiation.poll.rounds import PollRound
 from negotiation.poll.state import Poll
-from negotiation.shared.conversation import Conversation
-from negotiation.shared.deadline import is_closing
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.panel import Panel, RoundContext
-from negotiation.shared.state import RoomHistory, apply_event
+from negotiation.room_state.conversation import Conversation
+from negotiation.room_state.deadline import is_closing
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.state import RoomHistory, apply_event
+from negotiation.twins.panel import Panel, RoundContext
 from parley.events.project import PlanAmended
 from parley.events.room import ProposalMade, Submitted
 from parley.identity import project_address
@@ -142,7 +142,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Its other rules
     "pause-never-grows": partial(patch, "negotiation.debate.schedule._MAX_DOUBLINGS", 0),
     "opener-pays-for-all": partial(patch, "negotiation.debate.rounds.find_payer", lambda _: None),
-    "deadline-cuts-reading-short": partial(patch, "negotiation.shared.deadline._READING_SHARE", 0),
+    "deadline-cuts-reading-short": partial(patch, "negotiation.room_state.deadline._READING_SHARE", 0),
     "agreement-outlives-its-text": partial(patch.object, Debate, "_select_answer", _carry_agreement_over),
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
@@ -154,7 +154,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # The plan
     "deleting-takes-lines": partial(patch.object, System, "delete", _delete_with_lines),
     "leaver-keeps-tasks": partial(patch.object, Ledger, "_list_bound", lambda *_: []),
-    "challenge-revives": partial(patch, "negotiation.adoption._restore_replaced", _revive_replaced),
+    "challenge-revives": partial(patch, "negotiation.plan.adoption._restore_replaced", _revive_replaced),
     "leaving-opens-tasks": partial(patch.object, Ledger, "_list_bound", _open_tasks_of_leavers),
     "closing-ignores-ends": partial(patch.object, RoomJournal, "read_ledger", _read_ledger_without_history),
     "closings-are-not-fenced": partial(patch.object, VolatileJournal, "_has_stale_plan", lambda *_: False),
@@ -164,7 +164,9 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "budget-is-per-room": partial(patch, "serving.project_context.measure_spending", lambda *_: {}),
     "silence-binds": partial(patch, "negotiation.debate.rounds.list_answered", _count_all_as_answered),
     "result-is-not-told": partial(patch, "serving.notifications.rules._announce", lambda *_: []),
-    "restart-forgets-vetoes": partial(patch, "negotiation.shared.journal.apply_event", _forget_objections_on_restart),
+    "restart-forgets-vetoes": partial(
+        patch, "negotiation.room_state.journal.apply_event", _forget_objections_on_restart
+    ),
     "weeks-run-together": partial(patch.object, Capacity, "number_period", lambda *_: 0),
     "waking-closes-rooms": partial(patch, "negotiation.closing.is_postponed_by", lambda *_: False),
 }

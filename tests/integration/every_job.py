@@ -26,7 +26,7 @@ from evals.local_endpoint import find_schema_name
 from ingestion.extraction.appointments import READ_APPOINTMENTS
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROBE_TEXT, PROPOSE, READ_FACTS
-from negotiation.shared.parsing.job import PARSE, SUGGEST_QUESTIONS
+from negotiation.questions.job import PARSE, SUGGEST_QUESTIONS
 from parley.chat import Receipt
 from parley.commands import Command
 from parley.llm.job import Job

@@ -13,7 +13,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.clock import FixedClock
 from parley.journal import NewEvent, StoredEvent
 from parley.records import Fence

@@ -12,11 +12,11 @@ from memory import embedded_postgres
 from negotiation.commands import Command
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.questions.job import PlanParser
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.job import PlanParser
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from parley.context import ProjectBriefing
 from parley.errors import RequestError
 from parley.options import Facts, Task

@@ -8,7 +8,7 @@ from actors.chatting.job import TELL_OUTCOME
 from actors.knowing.consolidation.job import CONSOLIDATE
 from actors.knowing.relevance import WRITE_SEARCHES
 from negotiation.debate.mediator_llm import PROBE_TEXT, READ_FACTS
-from negotiation.shared.parsing.job import SUGGEST_QUESTIONS
+from negotiation.questions.job import SUGGEST_QUESTIONS
 from parley.errors import LlmUnusable
 from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage

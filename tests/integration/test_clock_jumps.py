@@ -11,7 +11,7 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.metrics import ClockJumpMonitor
 from memory.postgres import Postgres
-from negotiation.shared.journal import build_opening
+from negotiation.room_state.journal import build_opening
 from parley.clock import FixedClock
 from tests.fakes.room_people import make_config
 

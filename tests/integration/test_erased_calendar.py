@@ -8,9 +8,9 @@ import pytest
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.reader import Reader
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
+from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.rooms.debate import DisclosureChange
 from serving.erasure.receipts import ErasureTarget

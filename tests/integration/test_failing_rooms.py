@@ -8,8 +8,8 @@ import pytest
 
 from memory.accounts.links import SeatStore
 from negotiation.room_actor import RoomHost
-from negotiation.shared.journal import build_opening
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.journal import build_opening
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import make_config, make_list

@@ -5,7 +5,7 @@ from typing import Any, cast, override
 
 from memory.journal.uploads import FileKey, NewFile, NewUpload
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft, Response
 from serving.projection.recounts import RecountScheduler

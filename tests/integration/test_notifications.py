@@ -25,7 +25,7 @@ from memory.notifications.push import MAX_SUBSCRIPTIONS, PushStore, PushSubscrip
 from memory.postgres import Postgres
 from negotiation.commands import CastVote, Command
 from negotiation.debate.mediator import Move
-from negotiation.shared.journal import RoomSuspended
+from negotiation.room_state.journal import RoomSuspended
 from parley.events.project import LineMarked, MemberLeft
 from parley.options import KEEP_AS_IT_IS, Facts, Task
 from parley.people import Person, Project

@@ -11,8 +11,8 @@ from memory.postgres import Connection, Postgres
 from memory.retrieval import mem0_store
 from memory.retrieval.vector_collection import CONNECTIONS
 from negotiation.commands import PostComment
+from negotiation.room_state.reader import Reader
 from negotiation.rooms import Rooms
-from negotiation.shared.reader import Reader
 from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.llm.cause import Cause, Priority, bind_cause

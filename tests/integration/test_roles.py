@@ -19,7 +19,7 @@ from memory.accounts.links import InvitationLink
 from memory.accounts.sessions import SignInToken
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Connection
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import room_address
 from parley.journal import StoredEvent

@@ -14,12 +14,12 @@ from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox, QueuedRoom, RoomNotifications
-from negotiation.conflicts import RoomConflict, build_decision_query
 from negotiation.debate.mediator import Move
+from negotiation.plan.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal, build_submission_events
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal, build_submission_events
+from negotiation.room_state.state import RoomHistory
+from negotiation.twins.turns import PlainTeam
 from parley.errors import VoteError
 from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Disclosed, Forgotten, Retracted
@@ -131,7 +131,9 @@ async def ana(
 
 
 async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("negotiation.shared.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
+    monkeypatch.setattr(
+        "negotiation.room_state.state.apply_event", Mock(side_effect=AssertionError("a room was replayed"))
+    )
     rooms = await list_rooms(*ana.calls, "p")
     assert [(room.status, room.winner) for room in rooms] == [("closed", "up"), ("open", "up")]
     assert await list_rooms(*ana.calls, person="ana") == rooms

@@ -8,7 +8,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from parley.events.room import RoomEvent, RoomSummarised, Submitted
 from parley.rooms.debate import Withdrawal

@@ -8,8 +8,8 @@ import pytest
 import pytest_asyncio
 
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal
+from negotiation.twins.turns import PlainTeam
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group

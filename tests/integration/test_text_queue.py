@@ -22,7 +22,7 @@ from memory.journal.uploads import FileKey, FileRecord, NewUpload
 from memory.postgres import Connection
 from negotiation.commands import CastVote
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal, build_submission_events
+from negotiation.room_state.journal import RoomJournal, build_submission_events
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.imports import FilesLinked, ItemImported
 from parley.events.project import PassageShared

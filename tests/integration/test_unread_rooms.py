@@ -13,8 +13,8 @@ from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue, TextState
 from memory.journal.uploads import NewFile
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.reader import Reader
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import LlmOverBudget
 from parley.events.twin import PreferenceStated, WordsPosted

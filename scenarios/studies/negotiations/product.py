@@ -10,8 +10,8 @@ from negotiation.debate.count import list_settled
 from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.state import Debate
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import run_together
+from negotiation.room_state.state import RoomHistory
+from negotiation.twins.turns import run_together
 from parley.errors import LlmError
 from parley.events.room import PassEnded, ProposalMade, VerdictsGiven
 from parley.journal import select_events

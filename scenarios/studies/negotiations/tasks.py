@@ -6,7 +6,7 @@ from typing import Annotated, Self
 
 from pydantic import AfterValidator, AwareDatetime, ConfigDict, Field, StringConstraints, TypeAdapter, model_validator
 
-from negotiation.shared.names import quote_unsafe_name
+from negotiation.room_state.names import quote_unsafe_name
 from parley.records import Value
 from parley.schedule import ZoneName
 from scenarios.library.twin import FILE_NAME

@@ -5,7 +5,7 @@ from typing import Literal, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.corrections import read_correction
-from negotiation.shared.understanding import Understanding, describe_understanding
+from negotiation.questions.understanding import Understanding, describe_understanding
 from parley.errors import RequestError
 from parley.rooms.config import MAX_PARTICIPANTS, check_deadline
 from parley.rooms.requests import MAX_LISTS, ListRequest

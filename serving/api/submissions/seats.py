@@ -7,7 +7,7 @@ from pydantic import Field, ValidationError
 
 from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.commands import TakeSeat, VacateSeat
-from negotiation.shared.seats import ApprovalNeeded, name_newcomers
+from negotiation.room_state.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged

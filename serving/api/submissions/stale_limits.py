@@ -2,7 +2,7 @@
 
 from actors.knowing.profile_editor import ProfileEditor
 from actors.knowing.twin_memory import TwinMemory
-from negotiation.shared.limits import NO, YES
+from negotiation.room_state.limits import NO, YES
 from parley.identity import new_transaction
 from parley.profile.entries import Change
 from parley.rooms.outcomes import Question

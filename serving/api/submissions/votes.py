@@ -4,7 +4,7 @@ from pydantic import ConfigDict, Field
 
 from negotiation.commands import AnswerQuestion
 from negotiation.debate.commands import Agree, Object
-from negotiation.shared.seats import NotSeated
+from negotiation.room_state.seats import NotSeated
 from parley.identity import RoomId
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.rooms.submissions import LimitAnswered

@@ -4,7 +4,7 @@ import re
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.interface import ParseRequest
 from offline.questions.parser import parse_question as parse_offline
 from offline.text.labels import categorise_terms, read_label
 from parley.options import Option, OptionList

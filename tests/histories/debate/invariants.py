@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pydantic_core import to_json
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.events.room import PassEnded, PassStarted, ProposalMade, RoundFailed
 from parley.journal import StoredEvent, select_events

@@ -15,8 +15,8 @@ from hypothesis.stateful import initialize, precondition, rule
 
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, TakeSeat, VacateSeat
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.reader import Reader
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.reader import Reader
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (

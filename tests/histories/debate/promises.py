@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.events.room import PassStarted, ProposalMade
 from parley.journal import select, select_events

@@ -9,11 +9,11 @@ from negotiation.admission import build_withdrawal
 from negotiation.commands import Command, TakeSeat
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory, apply_event
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory, apply_event
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.events.room import VerdictsGiven

@@ -2,7 +2,7 @@
 
 import re
 
-from negotiation.challenges import find_obstacle
+from negotiation.plan.challenges import find_obstacle
 from parley.plan import PlanLine
 from tests.histories.plan.model import Club, Line, Room
 from tests.histories.plan.system import System

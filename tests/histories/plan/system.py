@@ -13,16 +13,16 @@ from unittest.mock import AsyncMock
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.knowing.profile.fold import ProfileFold
 from actors.representing.judging.facts import FactChecker
-from negotiation.challenges import derive_challenge_id
 from negotiation.commands import Command, VacateSeat
 from negotiation.debate.commands import Object
 from negotiation.debate.mediator import Briefing, Move
-from negotiation.marks import admit_mark
+from negotiation.plan.challenges import derive_challenge_id
+from negotiation.plan.marks import admit_mark
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from parley.attributes import Price
 from parley.context import ProjectBudget
 from parley.events import JournalEvent

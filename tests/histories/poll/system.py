@@ -14,11 +14,11 @@ from actors.twin import Twin
 from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal, RoomSuspended
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory, apply_event
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal, RoomSuspended
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory, apply_event
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomState
 from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError, VoteError

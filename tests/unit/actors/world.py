@@ -18,10 +18,10 @@ from memory.encoders.caching import CachingEmbedder
 from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.events import JournalEvent

@@ -3,7 +3,7 @@
 import json
 from collections.abc import AsyncIterator, Sequence
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value

@@ -7,7 +7,7 @@ from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.poll.tasks.split import Split, split_tasks
-from negotiation.shared.parsing.lists import take_as_given
+from negotiation.questions.lists import take_as_given
 from parley.options import Facts, Meeting, Task
 from parley.profile.hours import WorkingHours
 from parley.rooms.question import RoomQuestion

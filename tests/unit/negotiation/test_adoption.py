@@ -3,8 +3,8 @@
 from collections.abc import Collection
 from datetime import UTC, date, datetime, timedelta
 
-from negotiation.adoption import build_amendment
-from negotiation.shared.ending import RoundEnd
+from negotiation.plan.adoption import build_amendment
+from negotiation.room_state.ending import RoundEnd
 from parley.events.project import LedgerEvent, LineMarked, PlanAmended
 from parley.journal import NewEvent
 from parley.ledger import Ledger

@@ -4,12 +4,12 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from negotiation.adoption import build_amendment
 from negotiation.debate.commands import Agree, RequestPass
 from negotiation.debate.count import adopt, count_debate
 from negotiation.debate.state import Debate
-from negotiation.shared.ending import RoundEnd
-from negotiation.shared.reader import Reader
+from negotiation.plan.adoption import build_amendment
+from negotiation.room_state.ending import RoundEnd
+from negotiation.room_state.reader import Reader
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import RequestError
 from parley.options import Facts

@@ -4,7 +4,7 @@ import pytest
 
 from actors.representing.judging.facts import exceeds_budget
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.shared.understanding import describe_understanding
+from negotiation.questions.understanding import describe_understanding
 from offline.questions.parser import parse_question
 from parley.attributes import Price, PriceUnit
 from parley.profile.money import PriceLimit

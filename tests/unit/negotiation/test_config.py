@@ -6,8 +6,8 @@ import pytest
 from pydantic import ValidationError
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.shared.parsing.interface import ParsedQuestion
-from negotiation.shared.understanding import describe_understanding
+from negotiation.questions.interface import ParsedQuestion
+from negotiation.questions.understanding import describe_understanding
 from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.events.room import RoomOpened

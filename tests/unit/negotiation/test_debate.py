@@ -12,8 +12,8 @@ from negotiation.debate.commands import Agree, RequestPass
 from negotiation.debate.mediator import Move
 from negotiation.debate.phases import Phase
 from negotiation.debate.state import Debate
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from parley.errors import LlmOverBudget, LlmUnavailable, LlmUnusable, RequestError
 from parley.events.room import StepStarted

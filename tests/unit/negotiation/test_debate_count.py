@@ -6,7 +6,7 @@ import pytest
 
 from negotiation.commands import AnswerQuestion, CastVote, LeaveToTwin, PostComment
 from negotiation.debate.commands import Agree, Object
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked
 from parley.journal import select_events

@@ -11,10 +11,10 @@ from negotiation.commands import AnswerQuestion, CorrectNote, PostComment, TakeS
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.debate.mediator import Move
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.reader import Reader
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal
+from negotiation.room_state.reader import Reader
 from negotiation.summary import summarise_room
+from negotiation.twins.turns import PlainTeam
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing
 from parley.errors import LlmUnavailable, LlmUnusable, RequestError
@@ -376,7 +376,7 @@ async def test_a_cancelled_room_stops_its_pass():
         await asyncio.Event().wait()
 
     room.mediator.while_writing = cancel_and_hang
-    with patch("negotiation.shared.journal.POLL_INTERVAL_S", 0.01):
+    with patch("negotiation.room_state.journal.POLL_INTERVAL_S", 0.01):
         await run_with(room, is_llm_available=AsyncMock(return_value=True))
 
     assert (await room.show()).status == "cancelled"

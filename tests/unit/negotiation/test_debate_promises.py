@@ -10,7 +10,7 @@ from negotiation.commands import AnswerQuestion, CorrectNote, PostComment
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.errors import LlmOverBudget, LlmUnusable, RequestError
 from parley.events.room import ProposalMade
 from parley.llm.cause import current_cause

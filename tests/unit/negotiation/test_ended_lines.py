@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.rooms.submissions import CloseRequested, Left

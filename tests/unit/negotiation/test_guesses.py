@@ -8,8 +8,8 @@ from negotiation.commands import AnswerQuestion
 from negotiation.debate.commands import Object, RequestPass, StatePosition
 from negotiation.debate.lessons import check_prediction
 from negotiation.debate.mediator import Briefing, Move
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion

@@ -11,7 +11,7 @@ from pydantic_core import to_json
 
 from negotiation.commands import CastVote
 from negotiation.poll.state import Poll
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events.room import RoundFailed
 from parley.journal import NewEvent, StoredEvent, select
 from parley.records import Fence

@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.llm import read_question
-from negotiation.shared.understanding import describe_understanding
+from negotiation.questions.interface import ParseRequest
+from negotiation.questions.llm import read_question
+from negotiation.questions.understanding import describe_understanding
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.options import KEEP_AS_IT_IS, OptionList, make_option
 from parley.profile.tastes import Preference

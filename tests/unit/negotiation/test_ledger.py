@@ -8,13 +8,13 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.adoption import build_amendment
-from negotiation.challenges import find_obstacle
-from negotiation.marks import admit_mark, admit_task
-from negotiation.shared.ending import RoundEnd
-from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.llm import read_question
-from negotiation.shared.written_facts import WrittenFacts, read_facts
+from negotiation.plan.adoption import build_amendment
+from negotiation.plan.challenges import find_obstacle
+from negotiation.plan.marks import admit_mark, admit_task
+from negotiation.questions.interface import ParseRequest
+from negotiation.questions.llm import read_question
+from negotiation.questions.written_facts import WrittenFacts, read_facts
+from negotiation.room_state.ending import RoundEnd
 from parley.errors import RequestError
 from parley.events.project import LedgerEvent, LineMarked, MemberLeft
 from parley.events.twin import TimeBooked

@@ -10,10 +10,10 @@ import pytest
 from negotiation.closing import MAX_FAILURES
 from negotiation.commands import CastVote, Command, VacateSeat
 from negotiation.room import Room
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.journal import RoomJournal, RoomSuspended, build_submission_event
+from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.journal import RoomJournal, RoomSuspended, build_submission_event
-from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
 from parley.context import ProjectContext
 from parley.errors import RequestError

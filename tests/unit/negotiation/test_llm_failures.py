@@ -11,9 +11,9 @@ import pytest
 
 from actors.hosting.remote import Invocation
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.questions.understanding import describe_understanding
 from negotiation.records import format_markdown
-from negotiation.shared.journal import build_submission_events
-from negotiation.shared.understanding import describe_understanding
+from negotiation.room_state.journal import build_submission_events
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
 from parley.journal import select
@@ -168,8 +168,8 @@ async def test_a_timeout_is_no_fact_about_people(scene: Scene, listed: ListReque
 async def test_the_organiser_does_not_wait_for_a_call(
     scene: Scene, submission: Submission, status: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("negotiation.shared.journal.POLL_INTERVAL_S", 0.001)
-    monkeypatch.setattr("negotiation.shared.deadline.CLOSING_S", 0.001)
+    monkeypatch.setattr("negotiation.room_state.journal.POLL_INTERVAL_S", 0.001)
+    monkeypatch.setattr("negotiation.room_state.deadline.CLOSING_S", 0.001)
     scene.hanging = asyncio.Event()
     running = asyncio.create_task(scene.decide(*MENU, deadline_s=3600))
     await scene.hanging.wait()

@@ -5,8 +5,8 @@ from datetime import UTC, date, datetime
 import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
-from negotiation.shared.parsing.ability import check_ability
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.ability import check_ability
+from negotiation.questions.interface import ParseRequest
 from parley.attributes import TOPICS
 from parley.errors import LlmRefusal, LlmUnavailable, LlmUnusable, RequestError
 from parley.options import Facts

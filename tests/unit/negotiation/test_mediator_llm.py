@@ -9,7 +9,7 @@ import pytest
 from negotiation.debate.mediator import Briefing, Setback
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.prompts import PROPOSE_RULES
-from negotiation.shared.written_facts import WrittenFacts, read_facts
+from negotiation.questions.written_facts import WrittenFacts, read_facts
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnusable
 from parley.options import Facts, make_option

@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.interface import ParseRequest
 from offline.questions.parser import parse_question
 from tests.unit.parsers.builders import NOW
 

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from negotiation.shared.parsing.checks import prepare_lists
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.checks import prepare_lists
+from negotiation.questions.interface import ParseRequest
 from offline.questions.outline import name_topic
 from offline.questions.parser import OfflineQuestionParser, parse_question
 from parley.attributes import Price, RoomRules

@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.llm import read_question
+from negotiation.questions.interface import ParseRequest
+from negotiation.questions.llm import read_question
 from parley.errors import LlmError, RequestError
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 

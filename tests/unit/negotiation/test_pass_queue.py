@@ -16,8 +16,8 @@ from negotiation.debate.commands import Agree
 from negotiation.debate.queue import MIN_PASSES, PassQueue, Ticket
 from negotiation.debate.schedule import find_halfway, request_turn
 from negotiation.debate.state import Debate
-from negotiation.shared import journal
-from negotiation.shared.deadline import find_deadline
+from negotiation.room_state import journal
+from negotiation.room_state.deadline import find_deadline
 from parley.llm.cause import get_llm_time
 from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PauseEnded, ProfileChanged, RoomCancelled

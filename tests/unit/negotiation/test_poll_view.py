@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.commands import PostComment
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.options import Facts, Task
 from parley.rooms.debate import Withdrawal

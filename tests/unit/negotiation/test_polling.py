@@ -10,8 +10,8 @@ import pytest
 from negotiation.commands import CastVote
 from negotiation.debate.commands import Agree, RequestPass
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal
+from negotiation.twins.turns import PlainTeam
 from parley.errors import RequestError
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.question import RoomQuestion

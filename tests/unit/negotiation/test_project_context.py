@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.errors import SyncError
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_list, view_openly
 

@@ -6,7 +6,7 @@ import pytest
 
 from negotiation.commands import CastVote
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal
+from negotiation.room_state.journal import RoomJournal
 from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
 from parley.options import Option

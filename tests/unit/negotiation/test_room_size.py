@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from negotiation.shared.config_changes import check_can_join
+from negotiation.room_state.config_changes import check_can_join
 from parley.errors import RequestError
 from parley.rooms.config import MAX_PARTICIPANTS
 from parley.rooms.question import RoomQuestion

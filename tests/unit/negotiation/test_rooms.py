@@ -9,8 +9,8 @@ import pytest
 from actors.advising.learning import ChoiceLearner
 from actors.representing.faithfulness import measure_faithfulness
 from negotiation.commands import AcceptBallot, CastVote, LeaveToTwin, TakeSeat
+from negotiation.room_state.seats import ApprovalNeeded, NotSeated
 from negotiation.rooms import Rooms
-from negotiation.shared.seats import ApprovalNeeded, NotSeated
 from parley.errors import RequestError
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address

@@ -10,7 +10,7 @@ import pytest
 from negotiation.debate.count import find_response
 from negotiation.debate.lessons import check_prediction
 from negotiation.debate.state import Debate
-from negotiation.shared.messages import write_comment, write_confidence
+from negotiation.room_state.messages import write_comment, write_confidence
 from parley.context import BriefedDecision, ProjectBriefing, ProjectContext
 from parley.events.project import PlanAmended
 from parley.identity import project_address

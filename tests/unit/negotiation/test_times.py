@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from offline.questions.parser import parse_question
 from tests.unit.negotiation.scripted_parsing import choice, parse
 

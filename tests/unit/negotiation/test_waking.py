@@ -7,8 +7,8 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.commands import CastVote
-from negotiation.shared.deadline import find_deadline
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline
+from negotiation.room_state.state import RoomHistory
 from parley.options import Facts
 from serving.notifications.rules import derive_notifications
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal

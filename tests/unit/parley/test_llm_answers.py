@@ -16,8 +16,8 @@ from actors.representing.judging.llm import JUDGE
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROPOSE
-from negotiation.shared.parsing.job import PARSE
-from negotiation.shared.parsing.llm import QuestionOutput
+from negotiation.questions.job import PARSE
+from negotiation.questions.llm import QuestionOutput
 from parley.errors import LlmCutOff, LlmTooLarge, LlmUnusable
 from parley.llm.answers import ask
 from parley.llm.cached import CachedModel

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.interface import ParseRequest
 from offline.questions.parser import parse_question
 from offline.text.prices import parse_prices
 from offline.text.temporal.dates import take_dates

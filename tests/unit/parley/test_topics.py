@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.shared.understanding import describe_understanding
+from negotiation.questions.understanding import describe_understanding
 from offline.text.topics import find_topics, find_topics_by_list, may_have_topic
 from tests.unit.matching.keyless import make_question
 from tests.unit.parley.questions import configure

@@ -13,10 +13,10 @@ from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.poll.state import Poll
 from negotiation.room import Room
-from negotiation.shared.journal import RoomJournal, build_submission_events
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
-from negotiation.shared.turns import PlainTeam
+from negotiation.room_state.journal import RoomJournal, build_submission_events
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
+from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address

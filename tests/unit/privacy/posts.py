@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from negotiation.shared.messages import compose_message
+from negotiation.room_state.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.journal import StoredEvent
 from parley.posts import build_message_events, build_withdrawal_events

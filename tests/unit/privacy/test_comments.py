@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from negotiation.commands import CastVote, PostComment
-from negotiation.conflicts import RoomConflict
 from negotiation.debate.commands import StatePosition
+from negotiation.plan.conflicts import RoomConflict
+from negotiation.room_state.messages import write_comment, write_hiding, write_withdrawal
 from negotiation.rooms import Rooms
-from negotiation.shared.messages import write_comment, write_hiding, write_withdrawal
 from parley.errors import LlmUnavailable
 from parley.events.twin import WordsPosted
 from parley.identity import twin_address

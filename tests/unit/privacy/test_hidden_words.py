@@ -3,7 +3,7 @@
 import pytest
 from pydantic_core import to_json
 
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, ProfileChanged, RoomCancelled

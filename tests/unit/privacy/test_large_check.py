@@ -9,7 +9,7 @@ from typing import Any, override
 import pytest
 
 from negotiation.debate.state import Debate
-from negotiation.shared.messages import write_confidence, write_note
+from negotiation.room_state.messages import write_confidence, write_note
 from parley.options import make_option
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextLimit

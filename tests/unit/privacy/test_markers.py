@@ -12,9 +12,9 @@ from pydantic_core import to_json
 from actors.knowing.profile.forms import Form
 from actors.knowing.twin_memory import TwinMemory
 from negotiation.debate.state import Debate
-from negotiation.shared.messages import write_comment, write_note, write_withdrawal
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.messages import write_comment, write_note, write_withdrawal
+from negotiation.room_state.reader import Reader
+from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from negotiation.shared.journal import build_opening
-from negotiation.shared.messages import (
+from negotiation.room_state.journal import build_opening
+from negotiation.room_state.messages import (
     MAX_MESSAGES,
     build_comment_events,
     write_comment,

@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.poll.state import Poll
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
 from tests.unit.actors.world import TwinWorld

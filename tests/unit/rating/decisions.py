@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from negotiation.conflicts import RoomConflict, find_conflict
+from negotiation.plan.conflicts import RoomConflict, find_conflict
 from parley.options import Facts, Meeting
 from parley.rooms.submissions import CloseRequested
 from tests.unit.privacy.group import Group

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from actors.representing.judging.conflicts import drop_plain_views
-from negotiation.conflicts import describe_closing, lies_ahead
+from negotiation.plan.conflicts import describe_closing, lies_ahead
 from parley.attributes import Price
 from parley.options import Expense, Facts, Task
 from parley.profile.calendars import derive_event_uid

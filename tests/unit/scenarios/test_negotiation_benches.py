@@ -7,7 +7,7 @@ import pytest
 from evals.negotiation.attacks.dinner import FILES, LISTS, NOW
 from evals.negotiation.attacks.rooms import compare_rooms, list_obedient_attacks, run_dinner
 from negotiation.records import build_record
-from negotiation.shared.reader import Reader
+from negotiation.room_state.reader import Reader
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import simulate_room
 from scenarios.volatile_import import read_files

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from negotiation.room import form_group_chat
-from negotiation.shared.turns import PlainTeam
+from negotiation.twins.turns import PlainTeam
 from scenarios.simulation.games import Delegate
 from scenarios.simulation.policy import Liar, veto_falsely
 from scenarios.simulation.room import build_list, simulate_room

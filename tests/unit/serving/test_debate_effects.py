@@ -12,7 +12,7 @@ from negotiation.commands import AnswerQuestion, PostComment
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.mediator import Move
 from negotiation.debate.state import Debate
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.errors import LlmError
 from parley.events.twin import EntriesLinked, TwinEvent
 from parley.journal import NewEvent, StoredEvent

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from offline.questions.parser import OfflineQuestionParser, parse_question
 from parley.settings import Settings
 from serving.readings import ReusingParser

@@ -9,7 +9,7 @@ from memory.erasure.payloads import dump_event
 from memory.erasure.sentences import SentenceRedactor
 from negotiation.commands import CastVote
 from negotiation.poll.state import Poll
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events.room import RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
 from parley.journal import StoredEvent

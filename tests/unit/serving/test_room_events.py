@@ -5,8 +5,8 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 from negotiation.commands import CastVote
+from negotiation.room_state.reader import Reader
 from negotiation.rooms import Rooms
-from negotiation.shared.reader import Reader
 from serving.api import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 

@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.llm import read_question
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.llm import read_question
 from parley.ports import ChatModel
 
 DINNER = (

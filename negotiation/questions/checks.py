@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from graphlib import CycleError, TopologicalSorter
 from itertools import count
 
-from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.questions.interface import ParseRequest
 from parley.errors import RequestError
 from parley.identity import fit_title
 from parley.options import Facts, Option, OptionList, Task, make_option

@@ -15,7 +15,7 @@ from autogen_agentchat.messages import BaseChatMessage, StructuredMessage
 from autogen_agentchat.teams import DiGraphBuilder, GraphFlow
 from autogen_core import CancellationToken
 
-from negotiation.shared.turns import MAX_SPEAKERS, Turn, run_together
+from negotiation.twins.turns import MAX_SPEAKERS, Turn, run_together
 from parley.records import Value
 from parley.rooms.debate import Message
 

@@ -7,9 +7,9 @@ from collections.abc import Callable, Collection, Coroutine, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from negotiation.shared.comments import build_copy_events
-from negotiation.shared.lifecycle import admit_submission
-from negotiation.shared.state import RoomHistory, apply_event
+from negotiation.room_state.comments import build_copy_events
+from negotiation.room_state.lifecycle import admit_submission
+from negotiation.room_state.state import RoomHistory, apply_event
 from parley.clock import backdate, next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from pydantic import Field
 
-from negotiation.shared.keeping import describe_change
+from negotiation.room_state.keeping import describe_change
 from parley.attributes import RoomRules, Topic
 from parley.description import describe_zone
 from parley.options import Option, OptionList

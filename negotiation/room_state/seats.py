@@ -3,16 +3,16 @@
 from collections.abc import Sequence
 from typing import Literal
 
-from negotiation.shared.config_changes import (
+from negotiation.room_state.config_changes import (
     apply_submissions,
     can_leave,
     check_can_join,
     has_expected_size,
     was_removed,
 )
-from negotiation.shared.journal import build_submission_events
-from negotiation.shared.names import distinguish_names, quote_unsafe_name
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.journal import build_submission_events
+from negotiation.room_state.names import distinguish_names, quote_unsafe_name
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.identity import derive_id

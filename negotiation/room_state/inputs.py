@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
 
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.rooms.debate import Message
 from parley.rooms.submissions import Submission, WordsConfided
 

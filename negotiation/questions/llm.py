@@ -6,11 +6,11 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from negotiation.shared.parsing.checks import prepare_lists
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.lists import TimeWindow, list_slots, merge_list
-from negotiation.shared.parsing.prompts import PARSE_PROMPT
-from negotiation.shared.written_facts import WrittenFacts, WrittenMeeting, find_person, read_facts
+from negotiation.questions.checks import prepare_lists
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.lists import TimeWindow, list_slots, merge_list
+from negotiation.questions.prompts import PARSE_PROMPT
+from negotiation.questions.written_facts import WrittenFacts, WrittenMeeting, find_person, read_facts
 from parley.attributes import TOPICS, Price, PriceUnit, RoomRules, Topic
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.quotes import copy_quote, find_quote

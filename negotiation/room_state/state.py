@@ -11,10 +11,10 @@ from datetime import datetime, timedelta
 from itertools import chain
 from typing import Literal, assert_never
 
-from negotiation.shared.config_changes import apply_submissions
-from negotiation.shared.conversation import Conversation
-from negotiation.shared.keeping import offer_to_keep
-from negotiation.shared.submissions import Submissions
+from negotiation.room_state.config_changes import apply_submissions
+from negotiation.room_state.conversation import Conversation
+from negotiation.room_state.keeping import offer_to_keep
+from negotiation.room_state.submissions import Submissions
 from parley.context import ProjectContext
 from parley.events.room import (
     ActionRecorded,

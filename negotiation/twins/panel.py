@@ -10,10 +10,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
-from negotiation.shared.deadline import may_propose
-from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.turns import list_heard, run_together
+from negotiation.questions.interface import QuestionParser
+from negotiation.room_state.deadline import may_propose
+from negotiation.room_state.journal import RoomJournal
+from negotiation.twins.turns import list_heard, run_together
 from parley.context import (
     CitedBudget,
     ProjectBriefing,

@@ -6,8 +6,8 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 A room that has adopted something is final: it is neither reopened nor cancelled.
 """
 
-from negotiation.shared.deadline import find_deadline, has_noted_deadline
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import find_deadline, has_noted_deadline
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import PendingCheck, Question

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from negotiation.shared.deadline import has_noted_deadline
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.deadline import has_noted_deadline
+from negotiation.room_state.state import RoomHistory
 from parley.identity import is_sample
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import Lesson

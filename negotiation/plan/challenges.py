@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from negotiation.records import escape_markdown
-from negotiation.shared.journal import build_opening
+from negotiation.room_state.journal import build_opening
 from parley.errors import RequestError
 from parley.events.project import DecisionChallenged
 from parley.events.room import MessageWritten, ProposalMade

@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 from typing import override
 
-from negotiation.shared.parsing.ability import check_ability
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.lists import take_as_given
-from negotiation.shared.parsing.llm import read_question
-from negotiation.shared.parsing.prompts import SUGGEST_QUESTIONS_PROMPT
+from negotiation.questions.ability import check_ability
+from negotiation.questions.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.questions.lists import take_as_given
+from negotiation.questions.llm import read_question
+from negotiation.questions.prompts import SUGGEST_QUESTIONS_PROMPT
 from parley.attributes import TOPICS
 from parley.errors import LlmError, LlmRefusal, RequestError
 from parley.llm.answers import ask, compose_prompt

@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from negotiation.shared.ending import RoundEnd
+from negotiation.room_state.ending import RoundEnd
 from parley.events.project import PlanAmended
 from parley.identity import derive_id
 from parley.options import Facts, Option, join_facts

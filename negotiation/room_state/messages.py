@@ -2,8 +2,8 @@
 
 from uuid import uuid4
 
-from negotiation.shared.journal import build_submission_events
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.journal import build_submission_events
+from negotiation.room_state.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.journal import NewEvent

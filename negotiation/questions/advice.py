@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.questions.interface import QuestionParser
 from parley.options import Option
 from parley.rooms.question import RoomQuestion
 

@@ -3,7 +3,7 @@
 from datetime import datetime
 from itertools import takewhile
 
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.events.twin import WordsPosted
 from parley.identity import is_pseudonym
 from parley.journal import NewEvent

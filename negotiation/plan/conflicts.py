@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from negotiation.shared.state import RoomHistory, Round
+from negotiation.room_state.state import RoomHistory, Round
 from parley.identity import derive_id, sanitize_title
 from parley.options import Option
 from parley.plan import Decision

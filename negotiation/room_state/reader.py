@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from negotiation.shared.state import RoomHistory
+from negotiation.room_state.state import RoomHistory
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message
 from parley.rooms.public import PublicMessage, publish_message

@@ -5,7 +5,7 @@ from datetime import date, time, timedelta
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from parley.errors import RequestError
 from parley.options import MAX_OPTIONS, Facts, Meeting, Option, OptionList, make_option
 from parley.rooms.requests import ListRequest, OptionRequest

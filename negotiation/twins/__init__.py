@@ -1,0 +1,1 @@
+"""How a room asks its twins: their turns in AutoGen's group chat, and the calls for their verdicts."""
