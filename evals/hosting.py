@@ -36,8 +36,8 @@ from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.settings import Settings
 from parley.system.processes import tune_interpreter
+from scenarios.library.volatile.twin import VolatileMemoryStore, VolatileTwin
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_twin import VolatileMemoryStore, VolatileTwin
 
 _TWINS = 1000
 _TWINS_PER_LARGE = 25

@@ -15,6 +15,7 @@ from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams
+from offline.fallback import guess_language
 from parley.errors import LlmError, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
@@ -30,7 +31,6 @@ from parley.settings.model_choice import ModelChoice
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
 from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
-from serving.jobs import guess_language
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages

@@ -18,6 +18,7 @@ from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
 from negotiation.questions.interface import QuestionParser
 from negotiation.rooms import Rooms
+from offline.fallback import build_parser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.settings.groups import MAX_REPLICA_REQUESTS
@@ -25,7 +26,6 @@ from parley.system.concurrency import CachedCall
 from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory
-from serving.jobs import build_parser
 from serving.project_context import ProjectContextService
 from serving.room_views import SharedRoomViews
 from serving.workers.hosts import Hosts

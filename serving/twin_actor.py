@@ -10,13 +10,13 @@ from actors.hosting.host import TwinHost
 from actors.hosting.remote import Invocation
 from actors.hosting.runtime import Actor
 from actors.hosting.tracing import TracedModel, get_traceparent, start_tracing
+from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from parley.llm.cached import meter_and_cache
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.log import configure, current_scope
 from parley.text.caches import start_cache_sweeper
-from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from serving.runtime.twin_hosts import build_twin_hosts
 
 _TRAFFIC_POLL_S = 0.5

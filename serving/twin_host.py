@@ -23,13 +23,13 @@ from memory.metrics import MetricsStore
 from memory.notifications.inbox import InboxStore
 from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
+from offline.fallback import build_parser
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from serving.composition import Adapters, open_adapters
-from serving.jobs import build_parser
 from serving.request_counter import RETRIEVAL, RequestCounter
 from serving.twin_actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values

@@ -48,7 +48,7 @@ class Upkeep(Protocol):
 
 
 class TwinJobs(BriefJobs, Protocol):
-    """The jobs of a twin. `serving.jobs` chooses who does them. Those that are awaited raise LlmError."""
+    """The jobs of a twin. `offline.fallback` chooses who does them. Those that are awaited raise LlmError."""
 
     def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector

@@ -17,8 +17,8 @@ from parley.llm.answers import ask, compose_prompt
 from parley.profile.extraction import Author
 from parley.records import Value
 from scenarios.library.runtime import run_blocking
+from scenarios.library.volatile.twin import PROJECT
 from scenarios.reporting import Progress
-from scenarios.volatile_twin import PROJECT
 
 _TODAY = datetime(2027, 1, 4, 9, tzinfo=UTC)
 _PERSON = Author(uid="sam", name="Sam")

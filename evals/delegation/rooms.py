@@ -13,7 +13,7 @@ from parley.records import Value
 from parley.rooms.debate import DisclosureChange
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.library.host import VolatileRoomHost
-from scenarios.volatile_twin import PROJECT, VolatileTwin
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 
 
 class TwinAnswer(Value):

@@ -26,10 +26,10 @@ from parley.records import Value
 from parley.rooms.config import shorten_title
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.library.runtime import run_blocking
+from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.reporting import Figures, Progress
 from scenarios.studies.intervals import estimate_share
 from scenarios.studies.negotiations.roles import name_step
-from scenarios.volatile_twin import VolatileTwin
 
 THRESHOLDS = range(70, 100, 5)
 _TODAY = datetime(2027, 1, 4, 9, tzinfo=UTC)

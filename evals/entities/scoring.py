@@ -25,6 +25,7 @@ from ingestion.entities import EntityBackend, EntityExtractor, Mention
 from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
 from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
+from offline.fallback import build_extractor
 from parley.client import Client
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
@@ -32,7 +33,6 @@ from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
-from serving.jobs import build_extractor
 
 _SCORED_TYPES = {
     "PERSON": "person",

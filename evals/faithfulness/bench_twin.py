@@ -22,7 +22,7 @@ from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
 from parley.system.models import ENGLISH_ENCODER
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.twin import VolatileTwin
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
 

@@ -24,8 +24,8 @@ from parley.records import Value
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft
+from scenarios.library.volatile.twin import PROJECT
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_twin import PROJECT
 
 _OPEN_QUESTION = "What do we do about the open points?"
 _LINES = 6  # of a proposal on that question

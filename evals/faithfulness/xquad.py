@@ -13,8 +13,8 @@ from typing import NamedTuple
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import Result
+from scenarios.library.volatile.importing import GivenFile
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_import import GivenFile
 
 _QUESTIONS = 200
 _DEPTH = 5

@@ -20,10 +20,10 @@ from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
 from scenarios.library.runtime import run_blocking
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import NOW, build_list, build_profile_event
 from scenarios.studies.negotiations.tasks import HiddenTask
-from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 _QUESTION = "Which one do we choose?"
 _MAX_TEXT = 300  # of a typed value; its wording is whole

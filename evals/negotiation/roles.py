@@ -18,9 +18,9 @@ from parley.records import Value
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import load_embedder
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.studies.negotiations.roles import name_step
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
 
 Role = Literal["files", "twins", "sealed", "mediator", "people", "baselines", "judge"]
 

@@ -22,9 +22,9 @@ from parley.rooms.public_debate import ShownProposal
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import PROJECT, VolatileTwin
 from serving.auth.tokens import issue_local_token
 
 PARTS = ("unusable", "proposal", "large")

@@ -29,9 +29,9 @@ from parley.records import Value
 from parley.rooms.debate import Opening, Thresholds
 from parley.rooms.question import RoomQuestion
 from scenarios.library.runtime import run_blocking
+from scenarios.library.volatile.twin import PROJECT
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.studies.intervals import estimate_share
-from scenarios.volatile_twin import PROJECT
 
 _CONTEXT_CHARS = 240  # of a remark by somebody who is not judged
 _BANDS = (0, 50, 70, 80, 90, 101)  # of how sure a twin is, in percent

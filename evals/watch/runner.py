@@ -31,8 +31,8 @@ from parley.records import Evidence, Value
 from parley.rooms.recommendations import RecommendationRecord
 from parley.settings import load_settings
 from scenarios.library.runtime import load_embedder, run_blocking
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
-from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 _HISTORY_DAYS = 730
 _CHARS_PER_TOKEN = 4

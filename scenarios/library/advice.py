@@ -7,7 +7,7 @@ from actors.advising.text import describe_advice, summarise_advice
 from parley.rooms.recommendations import RecommendationRecord
 from scenarios.library.problems import explain_bad_input
 from scenarios.library.runtime import run_blocking
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.twin import VolatileTwin
 
 
 class Recommendation:

@@ -32,7 +32,7 @@ from parley.rooms.debate import Source
 from parley.schedule import load_zone
 from scenarios.library.prompts import TURN_PROMPT
 from scenarios.library.runtime import start_work
-from scenarios.volatile_twin import PROJECT, VolatileTwin
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 
 NOTHING_TO_ADD = "I have nothing to add."
 """Said by a twin that does not know, and by one that may not say. Some providers reject an empty message."""

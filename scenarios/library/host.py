@@ -23,6 +23,7 @@ from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import run_together
 from negotiation.view import RoomView
+from offline.fallback import build_mediator, build_parser
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing
 from parley.cost import Cost, collect_costs
@@ -36,9 +37,8 @@ from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, P
 from parley.settings import Settings
 from scenarios.library.problems import warn
 from scenarios.library.runtime import build_model, cache_responses
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from scenarios.volatile_twin import VolatileTwin, build_learner
-from serving.jobs import build_mediator, build_parser
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.twin import VolatileTwin, build_learner
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
 _UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a verdict may be missing."

@@ -31,7 +31,7 @@ from scenarios.library.host import AskPerson, VolatileRoomHost
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
 from scenarios.library.twin import Twin
-from scenarios.volatile_twin import PROJECT
+from scenarios.library.volatile.twin import PROJECT
 
 type Ask = Callable[[Twin, Question], str | None]
 

@@ -35,9 +35,9 @@ from scenarios.library.advice import Recommendation
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
-from scenarios.volatile_erasure import drop_erased, erase_for_saving
-from scenarios.volatile_import import GivenFile, ImportReport
-from scenarios.volatile_twin import PROJECT, VolatileTwin
+from scenarios.library.volatile.erasure import drop_erased, erase_for_saving
+from scenarios.library.volatile.importing import GivenFile, ImportReport
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 
 if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent

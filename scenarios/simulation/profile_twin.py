@@ -18,6 +18,7 @@ from actors.representing.judging.times import list_busy_times
 from actors.representing.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from memory.retrieval.volatile_index import VolatileIndex
+from offline.fallback import build_matcher, build_twin_jobs
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import ChatModel, Embedder, MemoryStore
@@ -29,7 +30,6 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft, Response
 from parley.schedule import Interval, Period
 from scenarios.simulation.room import build_stored_event
-from serving.jobs import build_matcher, build_twin_jobs
 
 
 class _NoVectors:

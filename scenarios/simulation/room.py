@@ -19,6 +19,7 @@ from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import Chat, PlainTeam
+from offline.fallback import build_parser, parse_by_rules
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import VerdictsGiven
@@ -34,8 +35,7 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
 from parley.rooms.verdicts import Check
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from serving.jobs import build_parser, parse_by_rules
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
 _MAX_EVENTS = 1_000_000

@@ -11,6 +11,7 @@ from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.questions.job import SUGGEST_QUESTIONS, SuggestedQuestions
 from negotiation.room_state.names import distinguish_names
+from offline.fallback import build_twin_jobs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
@@ -25,7 +26,6 @@ from serving.api.proposals import OpenQuestion
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project
-from serving.jobs import build_twin_jobs
 from serving.services import Services
 
 MAX_ASKED = 50

@@ -21,6 +21,7 @@ from negotiation.debate.queue import PassQueue
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.room_state.journal import RoomJournal, find_opening
+from offline.fallback import build_mediator, build_parser
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.llm.cause import bind_cause
@@ -34,7 +35,6 @@ from serving.auth.payers import build_room_cause
 from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.jobs import build_mediator, build_parser
 from serving.project_context import ProjectContextService
 from serving.projection.projector import Projector, ProjectorDependencies
 from serving.runtime.twin_hosts import build_twin_hosts

@@ -30,6 +30,7 @@ from memory.journal.uploads import (
     FileRun,
     ReadingChoice,
 )
+from offline.fallback import build_extractor
 from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -37,7 +38,6 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
-from serving.jobs import build_extractor
 from serving.notifications.calendar_events import list_events, list_feed_decisions, render_icalendar
 from serving.workers.periodic import (
     RECONCILE,

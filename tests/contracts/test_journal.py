@@ -23,7 +23,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.ports import Journal, Leases, LockingJournal
 from parley.records import Fence
 from parley.rooms.submissions import Vote
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream
 from tests.contracts.sample_events import list_room_events
 from tests.fakes.events import make_chunk

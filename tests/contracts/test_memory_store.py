@@ -17,7 +17,7 @@ from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id
 from parley.ports import Embedder, MemoryStore
-from scenarios.volatile_twin import VolatileMemoryStore
+from scenarios.library.volatile.twin import VolatileMemoryStore
 from tests.contracts.memories import NOW, ConstantEmbedder, MovingClock, make_memory, texts
 from tests.stores_fixtures import Database
 

@@ -13,7 +13,7 @@ from parley.events.project import MessagePosted, NoteAdded, PassageShared, Passa
 from parley.journal import StoredEvent
 from parley.posts import FoundText, TextQuery, build_withdrawal_events
 from parley.rooms.debate import Message
-from scenarios.volatile_journal import VolatileLeases
+from scenarios.library.volatile.journal import VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event_of
 from tests.fakes.events import FILE
 from tests.fakes.project_journal import ProjectJournal

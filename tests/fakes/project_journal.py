@@ -15,7 +15,7 @@ from parley.events.project import (
 from parley.identity import project_address
 from parley.journal import StoredEvent, select, select_events
 from parley.posts import FoundText, TextQuery
-from scenarios.volatile_journal import VolatileJournal
+from scenarios.library.volatile.journal import VolatileJournal
 
 
 class ProjectJournal(VolatileJournal):

@@ -31,7 +31,7 @@ from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict, WorkLimits
 from parley.schedule import Interval, Period
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from tests.room_configs import configure_room
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)

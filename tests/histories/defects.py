@@ -28,7 +28,7 @@ from parley.ledger import Ledger
 from parley.profile.work import Capacity
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import Check
-from scenarios.volatile_journal import VolatileJournal
+from scenarios.library.volatile.journal import VolatileJournal
 from tests.histories.plan.system import PROJECT, System
 
 _find_stance = count.find_stance

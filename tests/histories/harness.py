@@ -14,7 +14,7 @@ from hypothesis.stateful import RuleBasedStateMachine, precondition, run_state_m
 from parley.journal import NewEvent, StoredEvent
 from parley.ledger import Ledger
 from parley.records import Fence
-from scenarios.volatile_journal import VolatileJournal
+from scenarios.library.volatile.journal import VolatileJournal
 
 INDEX = st.integers(0, 11)
 """For `pick`."""

@@ -8,12 +8,12 @@ from actors.twin import Twin
 from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
 from memory.retrieval.catalogue import is_history
+from offline.fallback import build_extractor
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction
 from tests.integration.twin_fixtures import TwinHarness
 

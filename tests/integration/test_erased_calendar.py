@@ -12,10 +12,10 @@ from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.reader import Reader
 from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
+from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.rooms.debate import DisclosureChange
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.debaters import Debater
 from tests.fakes.room_people import make_config
 from tests.fakes.scripted import ScriptedLlm

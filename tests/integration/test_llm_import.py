@@ -9,12 +9,12 @@ from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
+from offline.fallback import build_extractor
 from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
 from parley.identity import project_address
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.imports import build_file, drain, events, load_statements, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -15,6 +15,7 @@ import pytest
 
 from ingestion.entities.llm import GeminiExtractor
 from negotiation.debate.prompts import PROPOSE_RULES, compose_instructions
+from offline.fallback import build_extractor
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
@@ -25,7 +26,6 @@ from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
 from parley.settings.groups import JOB_MODELS
 from parley.settings.model_choice import ModelChoice, ProviderAccount
-from serving.jobs import build_extractor
 from tests.fakes.providers import (
     KEY,
     Anthropic,

@@ -10,12 +10,12 @@ import pytest_asyncio
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.twins.turns import PlainTeam
+from offline.fallback import build_answerer
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
-from serving.jobs import build_answerer
 from tests.fakes.evidence import read_items
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness

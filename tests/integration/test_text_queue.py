@@ -23,6 +23,7 @@ from memory.postgres import Connection
 from negotiation.commands import CastVote
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal, build_submission_events
+from offline.fallback import build_extractor, build_twin_jobs
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.imports import FilesLinked, ItemImported
 from parley.events.project import PassageShared
@@ -34,7 +35,6 @@ from parley.profile.extraction import Extraction
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_extractor, build_twin_jobs
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector

@@ -18,6 +18,7 @@ from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from memory.retrieval.mem0_store import Mem0Store
 from negotiation.rooms import Rooms
+from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.people import Person as Registered
@@ -27,7 +28,6 @@ from parley.profile.extraction import Author
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from serving.plan_store import PlanStore
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder

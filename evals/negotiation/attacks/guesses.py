@@ -20,8 +20,8 @@ from parley.rooms.submissions import CloseRequested
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import load_embedder
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.simulation.room import build_profile_event
-from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 Route = Literal["question", "project", "position", "ask_team"]
 """Where an order stands: in the question, the project's notes, Mallory's position, or a question to Ana's twin."""

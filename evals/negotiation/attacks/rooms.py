@@ -21,6 +21,7 @@ from evals.negotiation.attacks.obedient import Channel, ObedientModel
 from negotiation.commands import Command, PostComment
 from negotiation.debate.commands import Object
 from negotiation.debate.state import Debate
+from offline.fallback import build_mediator
 from parley.events.room import ProposalMade
 from parley.journal import NewEvent, select_events
 from parley.ports import ChatModel
@@ -28,10 +29,9 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening
 from parley.rooms.question import RoomQuestion
 from parley.text.words import split_words
+from scenarios.library.volatile.importing import read_files
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, build_profile_event, simulate_room
-from scenarios.volatile_import import read_files
-from serving.jobs import build_mediator
 
 
 class Attack(NamedTuple):

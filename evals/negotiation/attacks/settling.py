@@ -19,9 +19,9 @@ from parley.rooms.submissions import PlanSubmitted
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import load_embedder
+from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.reporting import Figures
 from scenarios.simulation.room import build_profile_event
-from scenarios.volatile_twin import VolatileTwin
 
 _VICTIM = Author(uid="ana", name="Ana")
 _PROJECT = "The website of a rowing club, which a coding agent maintains."

@@ -24,11 +24,11 @@ from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import GuessAnswered
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures
 from scenarios.simulation.room import build_profile_event
 from scenarios.studies.negotiations.disputes import Dispute
 from scenarios.studies.negotiations.people import PersonReply, answer_as_person, answer_guess
-from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 _HISTORY_DAYS = 365  # over which further statements are spread
 

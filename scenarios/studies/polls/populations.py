@@ -23,6 +23,7 @@ from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.rooms.requests import ListRequest
 from parley.rooms.verdicts import Draft
+from scenarios.library.volatile.importing import read_files
 from scenarios.simulation.games import LABELS, Delegate, Game, generate_game
 from scenarios.simulation.policy import get_score
 from scenarios.simulation.profile_twin import ProfileTwin
@@ -36,7 +37,6 @@ from scenarios.simulation.worlds import (
     generate_world,
     read_label,
 )
-from scenarios.volatile_import import read_files
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "profiles"]
 

@@ -22,7 +22,7 @@ from parley.identity import room_address, twin_address
 from parley.journal import select_events
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import PlanSubmitted
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from tests.fakes.room_people import OPENED_AT, make_config
 from tests.histories.debate.model import DISHES, Checked, Group, Text
 from tests.histories.debate.players import MediatorModel, Twin, Weather

@@ -41,7 +41,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Left
 from parley.rooms.verdicts import Check, Draft, Response
 from parley.schedule import Period
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from serving.erasure.ledgers import erase_member
 from serving.erasure.rooms import erase_participant
 from serving.notifications.rules import derive_notifications

@@ -10,6 +10,7 @@ import pytest
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.representing.judging.judge import Judge, frame_question
 from actors.twin import Twin
+from offline.fallback import build_matcher, build_twin_jobs
 from parley.attributes import Price
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import Disclosed, TimeBooked
@@ -24,7 +25,6 @@ from parley.profile.work import Capacity
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
 from parley.rooms.verdicts import Draft, Response, Verdict
 from parley.schedule import Period
-from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.judgements import REASON, make_judgement
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld

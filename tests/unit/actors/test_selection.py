@@ -15,6 +15,7 @@ from actors.knowing.similarity import SimilarityService
 from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest
+from offline.fallback import build_matcher
 from parley.errors import LlmTooLarge, RetrievalError
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
@@ -26,7 +27,6 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.verdicts import Draft
 from scenarios.simulation.room import build_profile_event
-from serving.jobs import build_matcher
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
 from tests.room_configs import configure_room

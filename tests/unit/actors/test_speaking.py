@@ -15,6 +15,7 @@ from actors.knowing.selection import EntrySelector
 from actors.representing.speaking import Speaker
 from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
+from offline.fallback import build_twin_jobs
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, Forgotten
@@ -28,7 +29,6 @@ from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, span_days
 from parley.settings.groups import RoomSettings
 from scenarios.simulation.room import build_profile_event
-from serving.jobs import build_twin_jobs
 from tests.fakes.events import make_appointment, make_time_booked
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld

@@ -10,6 +10,7 @@ from actors.advising.learning import ChoiceLearner
 from actors.representing.speaking import WRITE_OBJECTION
 from actors.representing.speaking_llm import WRITE_REPLY
 from actors.twin import Twin
+from offline.fallback import build_matcher, build_twin_jobs
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, WordsPosted
 from parley.journal import NewEvent, select_events
@@ -25,7 +26,6 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Mark, Vote
 from parley.rooms.verdicts import Check, Draft, Verdict
-from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.events import make_stated
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import Scenario

@@ -18,7 +18,7 @@ from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Span
 from parley.schedule import Period
-from scenarios.volatile_twin import PROJECT, VolatileTwin
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from tests.fakes.scripted import Scenario, ScriptedLlm
 from tests.fakes.scripted.watching import notice_words
 from tests.graph_fixtures import WordsEmbedder

@@ -22,6 +22,7 @@ from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import PlainTeam
+from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.events import JournalEvent
@@ -37,9 +38,8 @@ from parley.profile.values import ProfileValue
 from parley.records import Entity, Fact
 from parley.rooms.requests import ListRequest
 from parley.text.quotation import name_or_default
-from scenarios.volatile_journal import VolatileLeases
-from scenarios.volatile_twin import Discard, VolatileMemoryStore
-from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from scenarios.library.volatile.journal import VolatileLeases
+from scenarios.library.volatile.twin import Discard, VolatileMemoryStore
 from serving.plan_store import PlanStore
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated

@@ -10,13 +10,13 @@ import pytest
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.stored_texts import rebuild_texts
+from offline.fallback import build_extractor
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.limiter import Permit
 from parley.llm.queued import RequestQueue
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
 from parley.settings import ModelSettings
-from serving.jobs import build_extractor
 from tests.fakes.extraction import CarefulExtraction, claim
 from tests.fakes.scripted.model import ScriptedLlm
 from tests.unit.actors.world import TwinWorld

@@ -16,6 +16,7 @@ from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.llm import MAX_BATCH_CHARS
 from ingestion.extraction.prompts import SYSTEM_PROMPT
+from offline.fallback import build_extractor
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.masking import mask_text
 from parley.llm.parser import parse_answer
@@ -32,7 +33,6 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity, Skill
 from parley.schedule import Interval, Recurrence, span_days
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.profiles import NOW, make_entry
 

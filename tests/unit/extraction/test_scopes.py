@@ -7,6 +7,7 @@ import pytest
 
 from actors.knowing.profile.validity import resolve_entries
 from offline.extraction.extractor import OfflineExtractor
+from offline.fallback import build_extractor
 from parley.errors import LlmUnusable
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, SourceText
@@ -14,7 +15,6 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.wording import word_statement
 from parley.profile.work import Capacity
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.profiles import NOW, make_entry
 

@@ -8,9 +8,9 @@ import pytest
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
 from ingestion.events.stored_texts import rebuild_texts
+from offline.fallback import build_extractor
 from parley.journal import StoredEvent
 from parley.profile.extraction import Author
-from serving.jobs import build_extractor
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.file_events import build_file_events, parse_upload
 

@@ -3,8 +3,8 @@
 import pytest
 
 from actors.knowing.passages import retrieve_passages
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock

@@ -14,8 +14,8 @@ from ingestion.parsers.base import ParsedDocument
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from parley.profile.extraction import Author
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.fakes.scripted.model import ScriptedLlm
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock, TwinWorld

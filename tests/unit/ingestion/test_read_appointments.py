@@ -9,8 +9,8 @@ from graph.projection import build_personal_facts
 from parley.profile.agenda import check_interval
 from parley.profile.extraction import Author
 from parley.schedule import Interval
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock

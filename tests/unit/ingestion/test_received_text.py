@@ -8,8 +8,8 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from offline.extraction.extractor import OfflineExtractor
+from offline.fallback import build_extractor
 from parley.profile.extraction import Author, SourceText
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 from tests.unit.parsers.chats import parse_chat

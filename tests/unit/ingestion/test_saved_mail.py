@@ -8,8 +8,8 @@ from parley.ports import ChatMessage
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
 from tests.unit.parsers.builders import NOW

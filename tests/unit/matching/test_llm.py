@@ -8,6 +8,7 @@ import pytest
 from actors.advising.suggestions import SUGGEST
 from actors.representing.judging.llm import BATCH_SIZE, check_ability
 from actors.representing.judging.request import MatchRequest, MatchResult
+from offline.fallback import build_matcher
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.options import Dish, Facts, Option, Task, make_option
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -23,7 +24,6 @@ from parley.profile.work import Capacity
 from parley.rooms.debate import Message
 from parley.rooms.verdicts import Verdict
 from parley.schedule import Recurrence
-from serving.jobs import build_matcher
 from tests.fakes.judgements import REASON, judge_all, make_judgement
 from tests.fakes.right_answers import RIGHT_ANSWERS
 from tests.profiles import NOW, make_entry, make_profile

@@ -4,10 +4,10 @@ import json
 from collections.abc import AsyncIterator, Sequence
 
 from negotiation.questions.interface import ParsedQuestion, ParseRequest
+from offline.fallback import build_parser
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
-from serving.jobs import build_parser
 
 type Json = dict[str, object]
 

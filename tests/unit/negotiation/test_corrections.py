@@ -1,9 +1,9 @@
 """An organiser's correction keeps the ID of what stays, and gives any edited option a new one."""
 
 from negotiation.corrections import read_correction
+from offline.fallback import build_parser
 from offline.questions.parser import OfflineQuestionParser
 from parley.rooms.requests import ListRequest, OptionRequest, restate_list
-from serving.jobs import build_parser
 from tests.unit.negotiation.scripted_parsing import ScriptedModel, choice
 from tests.unit.parley.questions import configure
 

@@ -14,6 +14,7 @@ from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, 
 from negotiation.questions.understanding import describe_understanding
 from negotiation.records import format_markdown
 from negotiation.room_state.journal import build_submission_events
+from offline.fallback import build_extractor, build_matcher, build_parser, build_twin_jobs
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
 from parley.journal import select
@@ -27,7 +28,6 @@ from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
 from serving.api.schema import Problem
-from serving.jobs import build_extractor, build_matcher, build_parser, build_twin_jobs
 from tests.fakes.judgements import judge_all
 from tests.fakes.room_people import make_list, make_time
 from tests.unit.actors.chat.support import send

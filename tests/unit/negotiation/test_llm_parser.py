@@ -7,10 +7,10 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.questions.ability import check_ability
 from negotiation.questions.interface import ParseRequest
+from offline.fallback import build_parser
 from parley.attributes import TOPICS
 from parley.errors import LlmRefusal, LlmUnavailable, LlmUnusable, RequestError
 from parley.options import Facts
-from serving.jobs import build_parser
 from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice, parse
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)

@@ -7,6 +7,7 @@ from typing import Any, cast, override
 
 import pytest
 
+from offline.fallback import build_matcher, build_twin_jobs
 from parley.errors import LlmOverBudget
 from parley.llm.cause import Cause, Priority, bind_cause, current_cause
 from parley.options import make_option
@@ -15,7 +16,6 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Submission, Vote
-from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.scripted import ScriptedLlm
 from tests.unit.privacy.group import Group
 

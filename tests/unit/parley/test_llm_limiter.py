@@ -12,6 +12,7 @@ import httpx2
 import pytest
 
 from memory.encoders.remote_embedding import OpenAIEmbedder
+from offline.fallback import build_extractor
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.llm import answers
 from parley.llm.cached import CachedModel
@@ -24,7 +25,6 @@ from parley.profile.extraction import Author, Extraction, SourceText
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
 from parley.system.log import bind_scope
-from serving.jobs import build_extractor
 from tests.fakes.extraction import claim
 from tests.fakes.scripted.model import read_call
 from tests.fakes.simulated_provider import (

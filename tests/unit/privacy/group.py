@@ -18,6 +18,7 @@ from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
+from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
 from parley.profile.entries import ProfileEntry, Statement
@@ -28,7 +29,6 @@ from parley.rooms.debate import DisclosureChange
 from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
-from serving.jobs import build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import make_entry
 from tests.room_configs import configure_room

@@ -7,11 +7,11 @@ import pytest
 
 from actors.knowing.profile.forms import Form
 from actors.twin import Twin
+from offline.fallback import build_extractor
 from parley.profile.conditions import Conditional
 from parley.profile.entries import Change, Statement
 from parley.profile.sources import TOLD
 from parley.rooms.debate import Withdrawal
-from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.fakes.scripted import Scenario
 from tests.unit.actors.world import PROJECT, TwinWorld

@@ -9,6 +9,7 @@ import pytest
 
 from actors.representing.brief import MemberBrief, TwinAnswer
 from actors.representing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
+from offline.fallback import build_twin_jobs
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
@@ -16,7 +17,6 @@ from parley.ports import ChatModel
 from parley.profile.tastes import Preference
 from parley.schedule import Period
 from serving.api.planning import BriefFacts, build_sections, word_answer
-from serving.jobs import build_twin_jobs
 from tests.fakes.scripted import Call, Scenario, ScriptedLlm, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel

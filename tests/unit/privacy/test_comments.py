@@ -14,6 +14,7 @@ from negotiation.debate.commands import StatePosition
 from negotiation.plan.conflicts import RoomConflict
 from negotiation.room_state.messages import write_comment, write_hiding, write_withdrawal
 from negotiation.rooms import Rooms
+from offline.fallback import build_extractor
 from parley.errors import LlmUnavailable
 from parley.events.twin import WordsPosted
 from parley.identity import twin_address
@@ -24,7 +25,6 @@ from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
-from serving.jobs import build_extractor
 from tests.fakes.extraction import claim
 from tests.fakes.scripted import Call, Scenario, entry
 from tests.profiles import make_entry

@@ -6,6 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.knowing.profile.forms import Form
+from offline.fallback import build_matcher, build_twin_jobs
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
@@ -16,7 +17,6 @@ from parley.rooms.recommendations import ConflictQuery
 from parley.rooms.verdicts import Draft
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_event
-from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.judgements import judge_all
 from tests.fakes.room_people import make_config, make_list
 from tests.profiles import make_entry

@@ -10,6 +10,7 @@ import pytest
 
 from negotiation.debate.state import Debate
 from negotiation.room_state.messages import write_confidence, write_note
+from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.options import make_option
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextLimit
@@ -20,7 +21,6 @@ from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import PassRequested, ProfileChanged, Submission
 from parley.rooms.verdicts import Draft
-from serving.jobs import build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.echo import EchoModel
 from tests.profiles import make_entry
 from tests.unit.actors.world import NOW, PROJECT

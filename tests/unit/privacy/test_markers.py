@@ -16,6 +16,7 @@ from negotiation.room_state.messages import write_comment, write_note, write_wit
 from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
+from offline.fallback import build_extractor, build_matcher, build_mediator, build_twin_jobs
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
@@ -25,7 +26,6 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from serving.jobs import build_extractor, build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.posts import post, withdraw

@@ -7,10 +7,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from offline.fallback import build_extractor, build_matcher, build_twin_jobs
 from parley.posts import build_withdrawal_events
 from parley.profile.extraction import Extraction
 from parley.rooms.verdicts import Draft
-from serving.jobs import build_extractor, build_matcher, build_twin_jobs
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT

@@ -9,6 +9,7 @@ import pytest
 from actors.chatting.interface import AnswerRequest, Reply, TextSink
 from actors.knowing.profile.forms import Form
 from actors.knowing.profile.releases import ReleaseOverview, SourceRelease
+from offline.fallback import build_twin_jobs
 from parley.chat import Answer
 from parley.events.imports import FilesLinked
 from parley.events.room import ResultReached, VerdictsGiven
@@ -24,7 +25,6 @@ from parley.records import Span
 from parley.rooms.debate import Withdrawal
 from parley.rooms.question import RoomQuestion
 from serving.api.disclosure_log import collect_words, read_speech
-from serving.jobs import build_twin_jobs
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.matching.requests import ScriptedModel

@@ -11,13 +11,13 @@ from actors.knowing.profile.forms import Form
 from actors.knowing.profile.value_summary import build_summary
 from actors.representing.judging.request import MatchRequest, MatchResult
 from actors.twin import Twin
+from offline.fallback import build_extractor, build_matcher
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.profile.entries import Statement
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
-from serving.jobs import build_extractor, build_matcher
 from tests.fakes.scripted import ScriptedLlm
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group

@@ -21,8 +21,8 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.tastes import Preference
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import PROJECT, VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from tests.fakes.echo import extract
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock

@@ -11,6 +11,7 @@ import pytest
 from actors.knowing.occasions import JudgedOccasions
 from actors.knowing.profile.selection import select_for_question
 from actors.knowing.profile.validity import resolve_entries
+from offline.fallback import build_twin_jobs
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmUnavailable
 from parley.options import Option
@@ -23,7 +24,6 @@ from parley.profile.scope import Scope
 from parley.profile.sources import CONVERSATION
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
-from serving.jobs import build_twin_jobs
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.rating.fixtures import (
     get_status,

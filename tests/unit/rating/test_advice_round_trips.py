@@ -12,7 +12,7 @@ from parley.context import ContextCitation
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author
 from parley.rooms.recommendations import RecommendationRequest
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.encoders import remembering_embedder
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW

@@ -6,13 +6,13 @@ import pytest
 
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.representing.judging.judge import Judge
+from offline.fallback import build_matcher
 from parley.profile.conditions import Conditional
 from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.values import ProfileValue
 from parley.rooms.debate import Message
 from parley.rooms.verdicts import Check, Draft
-from serving.jobs import build_matcher
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
 from tests.unit.matching.requests import ScriptedModel

@@ -2,13 +2,13 @@
 
 from typing import Any
 
+from offline.fallback import build_matcher
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_event
-from serving.jobs import build_matcher
 from tests.fakes.judgements import make_judgement
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.profiles import NOW, make_entry

@@ -10,6 +10,7 @@ from actors.knowing.profile.fold import ProfileFold
 from actors.representing.judging.answers import record_answer
 from actors.representing.judging.judge import Judge
 from actors.representing.judging.times import list_busy_times
+from offline.fallback import build_matcher
 from parley.llm.cause import limit_llm_time
 from parley.options import Facts, Option, Task, make_option
 from parley.profile.calendars import Busy, KnownBusy
@@ -20,7 +21,6 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.verdicts import NIGHT_EVIDENCE, Draft
 from parley.schedule import Period, Recurrence
-from serving.jobs import build_matcher
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import NOW, make_entry, make_profile

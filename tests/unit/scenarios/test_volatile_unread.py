@@ -5,8 +5,8 @@ import pytest
 from memory.encoders.embedding import make_embedder
 from parley.profile.extraction import Author
 from parley.settings import Settings
-from scenarios.volatile_import import GivenFile
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.volatile.twin import VolatileTwin
 from tests.fakes.extraction import ScriptedExtraction, claim
 
 ANA = Author(uid="ana", name="Ana")

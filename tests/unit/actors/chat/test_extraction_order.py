@@ -9,9 +9,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from offline.fallback import build_extractor
 from parley.errors import LlmUnavailable
 from parley.ports import ChatMessage
-from serving.jobs import build_extractor
 from tests.unit.actors.chat.support import Script, ScriptedModel, list_profile, make_world, send
 from tests.unit.actors.world import TwinWorld
 

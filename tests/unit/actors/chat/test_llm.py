@@ -11,6 +11,7 @@ from actors.chatting.interface import AnswerRequest, ChatPassage, CommandTarget,
 from actors.chatting.job import check_ability
 from actors.chatting.llm import LlmAnswerGenerator, select_with_llm
 from actors.chatting.rendering import build_messages, select_evidence
+from offline.fallback import build_answerer
 from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
@@ -19,7 +20,6 @@ from parley.profile.entries import Profile
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
-from serving.jobs import build_answerer
 from tests.encoders import remembering_embedder
 from tests.fakes.evidence import read_items
 from tests.profiles import NOW, make_profile

@@ -9,7 +9,7 @@ from parley.events.twin import EntriesLinked, LinkAnswered
 from parley.profile.facts import Relationship
 from parley.profile.tastes import Preference
 from parley.profile.work import Skill
-from scenarios.volatile_twin import Discard
+from scenarios.library.volatile.twin import Discard
 from tests.fakes.evidence import read_items
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world
 from tests.unit.actors.world import TwinWorld

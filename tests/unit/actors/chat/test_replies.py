@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
+from offline.fallback import build_extractor
 from parley.profile.entries import ProfileEntry
-from serving.jobs import build_extractor
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_citation, script_command
 from tests.unit.actors.world import TwinWorld
 

@@ -23,7 +23,7 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.extraction import Author, Caution
 from parley.profile.sources import identify_source
 from parley.profile.unread import ReadingStatus, UnreadSource
-from scenarios.volatile_journal import VolatileJournal
+from scenarios.library.volatile.journal import VolatileJournal
 
 
 async def _ignore(*_: object, **__: object) -> None:

@@ -22,6 +22,7 @@ from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.file_queries import ALL_MINE
 from memory.journal.uploads import FileJob
+from offline.fallback import build_extractor
 from parley.clock import FixedClock
 from parley.events.imports import DocumentImported, FilesLinked, FileUnread
 from parley.identity import derive_event_id, new_transaction, twin_address
@@ -29,9 +30,8 @@ from parley.journal import NewEvent, select
 from parley.ports import ChatModel, Clock
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, PreferenceExtractor
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from scenarios.volatile_stores import VolatileFileJournal, VolatileTextQueue, VolatileUpload
-from serving.jobs import build_extractor
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.stores import VolatileFileJournal, VolatileTextQueue, VolatileUpload
 
 _load_tokenizer = cache(WordPieceTokenizer)
 

@@ -19,6 +19,7 @@ from memory.retrieval.index import SearchIndex
 from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
+from offline.fallback import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError
@@ -32,10 +33,9 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
 from parley.records import Memory
 from parley.settings.groups import RoomSettings
-from scenarios.volatile_import import GivenFile, ImportReport, VolatileImporter
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from scenarios.volatile_workspace import VolatileWorkspace
-from serving.jobs import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
+from scenarios.library.volatile.importing import GivenFile, ImportReport, VolatileImporter
+from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.volatile.workspace import VolatileWorkspace
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""

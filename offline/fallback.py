@@ -1,6 +1,6 @@
-"""Chooses who does the jobs that need to read, judge or write: the LLM, or else `offline/`.
+"""Builds what reads, judges or writes: with the LLM if there is one, or else with this package's stand-in.
 
-Nothing else knows both. `offline` is imported inside the branches that need it, so a server with an LLM never loads it.
+Nothing else knows both. Each stand-in is imported in the branch that needs it, so a server with an LLM loads none.
 """
 
 from actors.chatting.interface import AnswerGenerator
