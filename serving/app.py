@@ -12,14 +12,14 @@ from starlette.middleware import Middleware
 from memory.metrics import MetricsStore
 from parley.settings import Settings
 from serving.composition import open_adapters
-from serving.destinations import announce_destinations
 from serving.http import oauth, page, problems
 from serving.http.bodies import DiskBodyMiddleware
 from serving.http.gate import UPLOAD_BUFFER_DIR, build_middleware
 from serving.http.measurement import MetricsMiddleware
 from serving.http.routes import add_route, list_routes
 from serving.integrations import endpoints, websocket
-from serving.request_counter import RequestCounter
+from serving.providers.destinations import announce_destinations
+from serving.runtime.request_counter import RequestCounter
 from serving.services import Services
 
 PROTOCOL_ROUTERS = (oauth.router, page.router, websocket.router, endpoints.router)

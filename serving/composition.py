@@ -39,10 +39,10 @@ from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure
 from parley.text.caches import start_cache_sweeper
-from serving.llm_connection import ActiveLlm
-from serving.plan_store import PlanStore
+from serving.providers.llm_connection import ActiveLlm
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
 from serving.runtime.twin_hosts import build_twin_hosts
+from serving.stores.plan_store import PlanStore
 
 if TYPE_CHECKING:  # These imports take about 5 s, and only twin hosts need them.
     from graph.graphiti_graph import GraphitiGraph

@@ -26,9 +26,9 @@ from parley.system.concurrency import CachedCall
 from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory
-from serving.project_context import ProjectContextService
-from serving.room_views import SharedRoomViews
+from serving.stores.room_views import SharedRoomViews
 from serving.workers.hosts import Hosts
+from serving.workers.project_context import ProjectContextService
 
 _CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.

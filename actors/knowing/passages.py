@@ -15,7 +15,7 @@ from memory.retrieval.search import MemoryQuery
 from parley.errors import RetrievalError
 from parley.iterables import interleave
 from parley.profile.entries import ProfileEntry
-from parley.records import Memory, Value
+from parley.records import Evidence, Memory, Value
 from parley.text.quotation import FIRST_PERSON
 
 log = logging.getLogger(__name__)

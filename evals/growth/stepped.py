@@ -195,7 +195,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
         host = get_actor(hosts.settings, PROJECTOR, SteppedHost, hosts)
         replacements = {
             "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
-            "serving.request_counter.RequestCounter.flush_periodically": AsyncMock(),
+            "serving.runtime.request_counter.RequestCounter.flush_periodically": AsyncMock(),
             "serving.api.personal_data._PROJECTION_WAIT_S": 0,
             "negotiation.room_state.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.room_state.journal.HEARTBEAT_INTERVAL_S": 3600,

@@ -24,7 +24,7 @@ from parley.settings import REPOSITORY, Settings, load_settings
 from parley.settings.groups import JOB_MODELS
 from parley.settings.model_choice import LLM_VARIABLES, NO_LLM
 from scenarios.reporting import Figures
-from serving.doctor import require_response
+from serving.maintenance.doctor import require_response
 
 _PROGRESS_EVERY_S = 60
 

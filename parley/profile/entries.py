@@ -315,7 +315,7 @@ class CheckedLink(Value):
 
 
 class ProfileEntry(Statement):
-    """A statement in a profile. The last four attributes are set by `actors.knowing.profile.selection`, and never stored.
+    """A statement in a profile. `actors.knowing.profile.selection` sets the last four attributes. None is stored.
 
     Attributes:
         id: Its journal ID.

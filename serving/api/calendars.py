@@ -12,9 +12,9 @@ from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
 from serving.auth.rules import NOT_AGENT, PUBLIC, in_room, is_self
 from serving.notifications.calendar_events import list_events, list_feed_decisions, render_feed, render_icalendar
-from serving.room_index import load_listed_room
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
+from serving.stores.room_index import load_listed_room
 
 
 class CalendarFeed(ShownLink):

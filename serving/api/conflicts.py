@@ -16,8 +16,8 @@ from serving.api.schema import Uid
 from serving.api.unnamed_rooms import ASK_A_MEMBER
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, query_rooms
 
 log = logging.getLogger(__name__)
 

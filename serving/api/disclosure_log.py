@@ -29,8 +29,8 @@ from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.auth.tokens import Caller, identify_caller
-from serving.room_index import read_config
 from serving.services import Services
+from serving.stores.room_index import read_config
 
 log = logging.getLogger(__name__)
 

@@ -20,7 +20,7 @@ from parley.llm.prices import estimate_dollars
 from parley.llm.type_notation import describe_schema
 from serving.api.schema import Schema
 from serving.composition import Adapters
-from serving.llm_connection import ActiveLlm
+from serving.providers.llm_connection import ActiveLlm
 
 _JOB = "extract"
 _PERIOD_DAYS = (30, 91, 365, 3 * 365)

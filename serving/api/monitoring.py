@@ -28,7 +28,7 @@ from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
-from serving.request_counter import BUCKETS_S, RETRIEVAL, RequestCounter
+from serving.runtime.request_counter import BUCKETS_S, RETRIEVAL, RequestCounter
 from serving.services import Services
 from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, WATCH_TASK
 

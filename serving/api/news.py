@@ -12,8 +12,8 @@ from serving.api.operation import operation, route
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, query_rooms
 
 _MAX_ROOMS = 100
 

@@ -26,9 +26,9 @@ from serving.auth.rules import NOT_AGENT, PUBLIC, is_self
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.digests import SettledDecision
 from serving.notifications.mailer import Mailer
-from serving.room_index import ListedRoom, load_listed_rooms
 from serving.runtime.record import find_base_url
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, load_listed_rooms
 
 MAX_ID = 2**53
 _MAX_QUOTE_CHARS = 200

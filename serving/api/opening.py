@@ -29,10 +29,10 @@ from serving.api.profiles import load_faithfulness
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.chat_citations import list_own_tasks, quote_room
 from serving.notifications.content import describe_notification
-from serving.room_index import load_listed_rooms, query_rooms
 from serving.services import Services
+from serving.stores.chat_citations import list_own_tasks, quote_room
+from serving.stores.room_index import load_listed_rooms, query_rooms
 
 _MAX_NEWS = 4
 _MAX_READ = 10  # notifications, and open rooms

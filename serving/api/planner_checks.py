@@ -6,8 +6,8 @@ from memory.notifications.account import AccountNotifier
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
-from serving.room_index import query_rooms
 from serving.services import Services
+from serving.stores.room_index import query_rooms
 
 MAX_IMPOSSIBLE = 5
 _PERIOD = timedelta(days=1)

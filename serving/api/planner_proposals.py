@@ -13,8 +13,8 @@ from serving.api.operation import operation, route
 from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project
-from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, query_rooms
 
 ProposalState = Literal["under_review", "open", "adopted", "undecided", "withdrawn", "challenged", "ended"]
 

@@ -18,8 +18,8 @@ from serving.api.rooms import ReadAs, load_room
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
-from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, query_rooms
 
 _SIDES = {"for": "for the proposal", "against": "against the proposal", "neutral": "neutral", "": "not known"}
 

@@ -34,8 +34,8 @@ from serving.api.unnamed_rooms import reconsider
 from serving.api.uploads import DocumentChangeIn, change_document
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self
-from serving.room_index import ListedRoom, load_listed_room, query_rooms
 from serving.services import Services
+from serving.stores.room_index import ListedRoom, load_listed_room, query_rooms
 
 log = logging.getLogger(__name__)
 
@@ -113,7 +113,7 @@ async def _read_again(person: str, services: Services) -> None:
 async def _answer_replacement(services: Services, link: str, answer: str) -> None:
     """Replace the earlier note of the `FilesLinked` with this journal ID, or keep both."""
     from ingestion.steps.replacing import answer_replacement  # A replica starts without the parsers.
-    from serving.ingestion_composition import build_ingestion_stores
+    from serving.workers.ingestion_composition import build_ingestion_stores
 
     if asked := await services.adapters.journal.find_by_id(link):
         stores = build_ingestion_stores(services.adapters)

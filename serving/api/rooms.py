@@ -43,6 +43,7 @@ from parley.system.log import bind_scope
 from serving.api.operation import operation, route
 from serving.api.planner_checks import has_spent_checks
 from serving.api.reach import name_unreachable
+from serving.api.readings import ReusingParser
 from serving.api.room_setup import configure_room, find_zone, list_challengeable, name_zone, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.api.submissions.seats import seat_latecomers
@@ -60,10 +61,9 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.plan_store import list_ended
-from serving.readings import ReusingParser
-from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+from serving.stores.plan_store import list_ended
+from serving.stores.room_index import ListedRoom, query_rooms
 
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
 Seen = Annotated[int | None, Field(ge=0, description="How many messages you have seen. A new one then ends the wait.")]

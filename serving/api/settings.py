@@ -14,8 +14,8 @@ from serving.api.operation import operation, route
 from serving.api.schema import Credential, Schema
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON
-from serving.doctor import check_llm, require_response
-from serving.llm_connection import LlmConnection
+from serving.maintenance.doctor import check_llm, require_response
+from serving.providers.llm_connection import LlmConnection
 from serving.services import Services
 
 

@@ -265,7 +265,7 @@ async def connect(
 
 async def _check_configuration(connection: ConnectionKey, body: ConnectionIn, services: Services) -> ConnectionSpec:
     """Validate a source's configuration, after redeeming any consent from Google."""
-    from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
+    from serving.workers.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
 
     wanted = body.wanted
     if body.consent:

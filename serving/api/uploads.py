@@ -28,8 +28,8 @@ from serving.api.releases import explain_unreleased, release_new_upload
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
-from serving.file_parts import read_parts, store_part
 from serving.services import Services
+from serving.workers.file_parts import read_parts, store_part
 
 MAX_FILES = 200
 SINCE = "The LLM reads only what was written on or after this day (UTC)."

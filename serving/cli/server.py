@@ -96,7 +96,7 @@ def stop(as_json: Json = False) -> None:
 @command()
 def doctor(as_json: Json = False) -> None:
     """Check the installation, the stores and the LLM."""
-    from serving.doctor import run_checks
+    from serving.maintenance.doctor import run_checks
 
     logging.getLogger("parley.llm").addHandler(logging.NullHandler())  # The findings report its failures.
     findings = asyncio.run(run_checks(read_settings(), quiet=as_json))
@@ -225,7 +225,7 @@ def backup(
     as_json: Json = False,
 ) -> None:
     """Write all data to one archive. The server can keep running."""
-    from serving.backup import create_backup
+    from serving.maintenance.backup import create_backup
 
     create_backup(read_settings(), file.resolve(), recipient or ())
     size = file.stat().st_size
@@ -243,7 +243,7 @@ def restore(
     as_json: Json = False,
 ) -> None:
     """Restore a backup into an empty state folder (PARLEY_STATE)."""
-    from serving.backup import restore_backup
+    from serving.maintenance.backup import restore_backup
 
     settings = read_settings()
     events = restore_backup(settings, file, identity)
@@ -254,7 +254,7 @@ def restore(
 @command()
 def rebuild(as_json: Json = False) -> None:
     """Rebuild the Mem0 and graph projections from the journal."""
-    from serving.rebuild import rebuild_projections
+    from serving.maintenance.rebuild import rebuild_projections
 
     events = asyncio.run(rebuild_projections(read_settings()))
     report(as_json, {"events": events}, f"Rebuilt the projections from {events} journal events.")

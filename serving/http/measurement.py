@@ -7,7 +7,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from actors.hosting.tracing import span
 from serving.http.problems import ERROR_CODE_KEY
-from serving.request_counter import RequestCounter
+from serving.runtime.request_counter import RequestCounter
 
 
 class MetricsMiddleware:

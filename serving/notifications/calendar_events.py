@@ -13,7 +13,7 @@ from parley.options import Meeting
 from parley.plan import Decision, PlanLine
 from parley.profile.calendars import build_slot, derive_event_uid
 from parley.schedule import write_rule
-from serving.plan_store import PlanStore
+from serving.stores.plan_store import PlanStore
 
 if TYPE_CHECKING:
     from icalendar import Calendar, Todo

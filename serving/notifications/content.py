@@ -25,8 +25,8 @@ from parley.records import Value
 from parley.rooms.summary import Closing
 from parley.schedule import span_days
 from serving.notifications.digests import SettledDecision, list_settled
-from serving.plan_store import PlanStore
-from serving.room_index import ListedRoom, read_listed_room
+from serving.stores.plan_store import PlanStore
+from serving.stores.room_index import ListedRoom, read_listed_room
 
 _REMOVED_FROM_PROJECT = (
     "The owner has removed you from this project. Nothing of it stays booked for you, and its decisions may no longer "

@@ -10,7 +10,7 @@ from parley.identity import room_address, twin_address
 from parley.profile.decisions import Review
 from parley.records import Value
 from serving.notifications.plan_notices import date_digest
-from serving.plan_store import PlanStore
+from serving.stores.plan_store import PlanStore
 
 
 class SettledDecision(Value):

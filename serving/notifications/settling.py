@@ -7,7 +7,7 @@ from negotiation.debate.state import Debate
 from negotiation.room_state.state import RoomHistory
 from parley.events.twin import ConsentChanged
 from parley.identity import room_address, twin_address
-from serving.room_index import read_listed_room
+from serving.stores.room_index import read_listed_room
 
 
 async def list_spared(journal: PostgresJournal, history: RoomHistory) -> list[str]:

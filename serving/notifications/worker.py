@@ -29,9 +29,9 @@ from serving.notifications.plan_notices import derive_notices
 from serving.notifications.push import Pusher
 from serving.notifications.rules import derive_notifications
 from serving.notifications.settling import list_spared
-from serving.plan_store import PlanStore
-from serving.room_index import load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
+from serving.stores.plan_store import PlanStore
+from serving.stores.room_index import load_listed_rooms, read_listed_room
 
 log = logging.getLogger(__name__)
 

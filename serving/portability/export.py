@@ -33,7 +33,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import describe_entry
 from serving.composition import Adapters
 from serving.erasure.redaction import HiddenWords
-from serving.room_index import read_rooms
+from serving.stores.room_index import read_rooms
 
 MANIFEST = "parley.json"
 JOURNAL = "journal.jsonl"

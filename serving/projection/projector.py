@@ -30,9 +30,9 @@ from parley.journal import StoredEvent, select
 from parley.ledger import LEDGER_EVENTS
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import name_or_default
-from serving.plan_store import PlanStore
 from serving.projection.recounts import may_affect_rooms
-from serving.room_index import read_listed_room, read_rooms, read_stream
+from serving.stores.plan_store import PlanStore
+from serving.stores.room_index import read_listed_room, read_rooms, read_stream
 
 log = logging.getLogger(__name__)
 

@@ -55,8 +55,8 @@ from parley.profile.unread import ReadingStatus
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
 from parley.rooms.verdicts import Check, Draft, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
-from serving.plan_store import PlanStore
-from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
+from serving.stores.plan_store import PlanStore
+from serving.stores.room_index import ListedRoom, load_listed_rooms, read_listed_room
 
 log = logging.getLogger(__name__)
 

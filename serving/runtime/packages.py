@@ -6,7 +6,18 @@ from pathlib import Path
 from parley.settings import REPOSITORY
 from parley.system.processes import ServerFailed
 
-PACKAGES = ("parley", "actors", "negotiation", "ingestion", "memory", "graph", "scenarios", "serving", "serve_app")
+PACKAGES = (
+    "parley",
+    "actors",
+    "negotiation",
+    "ingestion",
+    "memory",
+    "graph",
+    "offline",
+    "scenarios",
+    "serving",
+    "serve_app",
+)
 
 
 def find_shadowed_packages() -> dict[str, str]:

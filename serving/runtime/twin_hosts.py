@@ -10,7 +10,7 @@ from typing import Any
 from actors.hosting.host_pool import TwinHosts
 from parley.settings import Settings
 
-_OPEN_FACTORY = "serving.twin_host:open_twin_factory"
+_OPEN_FACTORY = "serving.twins.host:open_twin_factory"
 _BUILD_STORES = "serving.composition:build_stores"
 
 

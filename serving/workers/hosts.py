@@ -35,9 +35,9 @@ from serving.auth.payers import build_room_cause
 from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.project_context import ProjectContextService
 from serving.projection.projector import Projector, ProjectorDependencies
 from serving.runtime.twin_hosts import build_twin_hosts
+from serving.workers.project_context import ProjectContextService
 from serving.workers.recounts import RoomChecks
 
 log = logging.getLogger(__name__)

@@ -11,8 +11,8 @@ from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent
 from parley.profile.unread import ReadingStatus
 from serving.composition import Adapters
-from serving.project_context import ProjectContextService
 from serving.projection.recounts import ConflictNotifier, RecountScheduler
+from serving.workers.project_context import ProjectContextService
 
 RECOUNT_TASK = "check_rooms"
 _CONFLICT_MAIL_DELAY_S = 60.0  # A chat reply that is still being written may tell the person first.

@@ -37,8 +37,8 @@ from parley.people import Person
 from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
-from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.notifications.calendar_events import list_events, list_feed_decisions, render_icalendar
+from serving.workers.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.workers.periodic import (
     RECONCILE,
     SELFTEST,

@@ -14,7 +14,7 @@ from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id
 from parley.settings import BASE_FOLDER
 from serving.composition import Adapters
-from serving.file_parts import read_parts, store_part
+from serving.workers.file_parts import read_parts, store_part
 
 log = logging.getLogger(__name__)
 

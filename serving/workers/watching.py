@@ -18,9 +18,9 @@ from parley.plan import ProjectPlan
 from parley.records import Evidence
 from parley.system.concurrency import finish_all
 from serving.composition import Adapters
-from serving.project_context import ProjectContextService
-from serving.room_index import query_rooms
+from serving.stores.room_index import query_rooms
 from serving.workers.periodic import BUDGET_SHARE
+from serving.workers.project_context import ProjectContextService
 
 log = logging.getLogger(__name__)
 

@@ -32,8 +32,8 @@ PROCESSES = {
     "driver": ("serving.supervision.driver, serving.runtime.twin_hosts", {*APPLICATION, "psycopg"}),
     "proxy": ("serving.http.gate", APPLICATION),
     "replica": ("serving.app", {PARSERS, "procrastinate"}),
-    "twin host": ("serving.twin_host", {PARSERS, "fastapi", "serving.api"}),
-    "twin actor": ("serving.twin_actor, actors.hosting.twin_actor", {PARSERS, "fastapi", "psycopg", "redis"}),
+    "twin host": ("serving.twins.host", {PARSERS, "fastapi", "serving.api"}),
+    "twin actor": ("serving.twins.actor, actors.hosting.twin_actor", {PARSERS, "fastapi", "psycopg", "redis"}),
     "projector host": ("serving.workers.hosts, serving.workers.scheduler, serving.workers.tasks", {PARSERS, "fastapi"}),
 }
 """For each process, the modules that it starts from, and those that it must not load with them."""

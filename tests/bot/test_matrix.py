@@ -30,7 +30,7 @@ from serving.bot.messenger import (
     open_messenger,
 )
 from serving.bot.screen import Card, Screen
-from serving.doctor import _check_bot
+from serving.maintenance.doctor import _check_bot
 from tests.bot.matrix import MatrixNetwork, MatrixUser, run_matrix
 
 HELLO = Outgoing("Hello", "Hello")

@@ -13,8 +13,8 @@ from parley.journal import NewEvent
 from parley.people import Person
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
-from serving.plan_store import PlanStore
-from serving.project_context import ProjectContextService
+from serving.stores.plan_store import PlanStore
+from serving.workers.project_context import ProjectContextService
 from tests.fakes.room_people import OPENED_AT, make_config, make_list
 from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import ManualClock

@@ -12,8 +12,8 @@ from memory.postgres import Postgres
 from parley.errors import RetrievalError
 from parley.events.project import PlanAmended
 from parley.plan import ProjectPlan
-from serving.plan_store import PlanStore
 from serving.projection.projector import Projector
+from serving.stores.plan_store import PlanStore
 from tests.fakes.room_people import OPENED_AT
 from tests.ledgers import make_amendment
 from tests.unit.actors.world import ManualClock

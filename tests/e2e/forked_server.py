@@ -18,7 +18,7 @@ CAN_FORK = sys.platform == "linux"
 _PRELOADED = [
     __name__,
     "serving.app",
-    "serving.chat_workspace",
+    "serving.twins.chat_workspace",
     "serving.integrations.mcp_server",
     "serving.supervision.supervisor",
     "serving.workers.scheduler",

@@ -14,7 +14,7 @@ import pytest
 from graph import embedded_falkordb
 from parley.events.imports import EntitiesFound
 from parley.settings import Settings
-from serving.backup import create_backup
+from serving.maintenance.backup import create_backup
 from tests.e2e.food_diary import QUESTION
 from tests.e2e.monitoring import get_connection, wait_for_outage
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_problem, running_server, wait_for

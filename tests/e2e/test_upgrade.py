@@ -23,7 +23,7 @@ from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.settings import REPOSITORY
-from serving.room_index import load_listed_rooms
+from serving.stores.room_index import load_listed_rooms
 from tests.e2e import stores
 from tests.e2e.server import ApiClient, RunningServer, get_winner, run_command, running_server, wait_for
 from tests.fakes.events import AT

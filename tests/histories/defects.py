@@ -161,7 +161,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "closing-trusts-old-plan": partial(patch.object, RoundContext, "is_outdated", AsyncMock(return_value=False)),
     "hours-are-per-room": partial(patch.object, WorkChecker, "_list_booked", lambda *_: []),
     "dues-are-per-room": partial(patch, "actors.representing.judging.facts.list_booked", lambda *_: []),
-    "budget-is-per-room": partial(patch, "serving.project_context.measure_spending", lambda *_: {}),
+    "budget-is-per-room": partial(patch, "serving.workers.project_context.measure_spending", lambda *_: {}),
     "silence-binds": partial(patch, "negotiation.debate.rounds.list_answered", _count_all_as_answered),
     "result-is-not-told": partial(patch, "serving.notifications.rules._announce", lambda *_: []),
     "restart-forgets-vetoes": partial(

@@ -13,7 +13,7 @@ from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.entries import Statement
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction
 from tests.integration.twin_fixtures import TwinHarness
 

@@ -6,7 +6,7 @@ from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue
 from parley.profile.entries import ProfileEntry
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction
 from tests.integration.imports import build_file, drain, receive
 from tests.integration.twin_fixtures import TwinHarness

@@ -11,7 +11,7 @@ from typing import Any, override
 import pytest
 from pyrage import x25519
 
-from serving import age
+from serving.maintenance import age
 
 PLAIN = os.urandom(200_000)  # several of age's chunks, and more than a pipe holds
 KEY = x25519.Identity.generate()

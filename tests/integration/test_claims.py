@@ -24,7 +24,7 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.food import Diet
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, answer_extraction, claim
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import drain, message, receive, telegram

@@ -23,7 +23,7 @@ from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.people import Person
 from parley.settings import load_settings
-from serving.ingestion_composition import load_connectors
+from serving.workers.ingestion_composition import load_connectors
 
 SETTINGS = {
     "twitter": {"bearer_token": "b"},

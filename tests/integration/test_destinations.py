@@ -11,7 +11,7 @@ from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.people import Person
 from parley.settings import Settings
-from serving.destinations import announce_destinations
+from serving.providers.destinations import announce_destinations
 
 
 async def test_each_change_of_an_address_is_told_once(postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,7 @@ from parley.llm.provider import ProviderClient
 from parley.settings import Settings
 from parley.settings.groups import FAST_MODELS, JOB_MODELS, STRONG_MODELS
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
-from serving.doctor import check_llm, run_checks
+from serving.maintenance.doctor import check_llm, run_checks
 from tests.contracts.memories import make_memory
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
 from tests.fakes.right_answers import answer_rightly

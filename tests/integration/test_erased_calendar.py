@@ -15,7 +15,7 @@ from negotiation.view import RoomView
 from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.rooms.debate import DisclosureChange
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.debaters import Debater
 from tests.fakes.room_people import make_config
 from tests.fakes.scripted import ScriptedLlm

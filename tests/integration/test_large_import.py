@@ -30,9 +30,9 @@ from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
 from parley.profile.withheld import fingerprint_sentence
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
+from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.pool import WorkerPool
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import ScriptedExtraction, claim

@@ -8,7 +8,7 @@ from memory.postgres import Postgres
 from parley.errors import RequestError
 from parley.settings import Settings
 from serving.auth.encryption import build_cipher
-from serving.llm_connection import ActiveLlm, LlmConnection
+from serving.providers.llm_connection import ActiveLlm, LlmConnection
 
 CONNECTION = LlmConnection(base_url="https://llm.example/v1", api_key="sk-stored", name="stored")
 

@@ -14,7 +14,7 @@ from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
 from parley.identity import project_address
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.imports import build_file, drain, events, load_statements, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness

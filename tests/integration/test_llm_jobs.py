@@ -22,7 +22,7 @@ from parley.events.twin import PreferenceStated
 from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from serving.composition import Adapters
-from serving.llm_connection import LlmConnection
+from serving.providers.llm_connection import LlmConnection
 from serving.workers.pool import WorkerPool
 from serving.workers.scheduler import Scheduler
 from serving.workers.tasks import Dispatcher

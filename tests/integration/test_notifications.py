@@ -52,7 +52,7 @@ from serving.notifications.content import describe_notification
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
-from serving.plan_store import PlanStore
+from serving.stores.plan_store import PlanStore
 from tests.certificates import write_self_signed
 from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.push_service import PushService

@@ -10,7 +10,7 @@ import pytest
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import FileKey, NewFile, NewUpload
 from parley.journal import StoredEvent
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.integration.twin_fixtures import open_harness
 
 

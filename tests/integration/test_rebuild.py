@@ -16,7 +16,7 @@ from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
 from parley.journal import NewEvent
 from parley.system.processes import ServerFailed
-from serving.rebuild import drop_projections
+from serving.maintenance.rebuild import drop_projections
 from serving.workers.periodic import reconcile
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -21,7 +21,7 @@ from parley.identity import new_transaction
 from parley.rooms.outcomes import Question
 from serving.api.import_review import describe_replaced
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.watched_folder import FolderWatcher
 from tests.fakes.extraction import CarefulExtraction, ScriptedClaim, claim
 from tests.integration import imports

@@ -16,7 +16,7 @@ from negotiation.rooms import Rooms
 from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.llm.cause import Cause, Priority, bind_cause
-from serving.room_views import SharedRoomViews
+from serving.stores.room_views import SharedRoomViews
 from tests.fakes.room_people import make_config, make_list
 from tests.patience import PATIENCE_S
 

@@ -18,7 +18,7 @@ from parley.identity import new_transaction
 from parley.journal import NewEvent
 from parley.profile.entries import Change
 from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.integration.imports import drain, receive
 from tests.integration.rereading import JAZZ, SUSHI, Owner

@@ -43,12 +43,12 @@ from serving.api.recommendations import RecommendationIn, recommend
 from serving.api.rooms import list_rooms
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
-from serving.chat_workspace import ChatWorkspace
 from serving.composition import Adapters
 from serving.notifications.worker import NotificationWorker
 from serving.projection.recounts import ConflictNotifier
-from serving.room_index import load_listed_rooms
 from serving.services import Services
+from serving.stores.room_index import load_listed_rooms
+from serving.twins.chat_workspace import ChatWorkspace
 from serving.workers.recounts import RoomChecks
 from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
@@ -311,7 +311,7 @@ async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monke
     verdict = OwnVerdict(
         option="1", label="heat", rating=1, status="possible", reason="It is too long.", evidence=[], limits=[]
     )
-    monkeypatch.setattr("serving.chat_workspace.list_own_verdicts", AsyncMock(return_value=[verdict]))
+    monkeypatch.setattr("serving.twins.chat_workspace.list_own_verdicts", AsyncMock(return_value=[verdict]))
     report = await ana.chat.report_room("ana", "closed")
     assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short."))
     assert "Nothing loud" not in str(report)

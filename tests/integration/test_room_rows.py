@@ -14,7 +14,7 @@ from parley.events.room import ResultReached, RoomEvent, RoomOpened, Submitted
 from parley.journal import StoredEvent, select
 from parley.rooms.results import Result
 from parley.rooms.submissions import Joined, Left, ListsReviewed, Reopened, RoomCancelled
-from serving.room_index import load_listed_rooms
+from serving.stores.room_index import load_listed_rooms
 from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 

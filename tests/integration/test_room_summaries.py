@@ -15,7 +15,7 @@ from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Left
 from parley.rooms.summary import Standing
 from serving.erasure.redaction import Pseudonym
-from serving.room_index import ListedRoom, load_listed_rooms
+from serving.stores.room_index import ListedRoom, load_listed_rooms
 from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 

@@ -19,7 +19,7 @@ from parley.journal import select_events
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.imports import drain, load_statements, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -34,11 +34,11 @@ from parley.ports import ChatMessage, NewMemory
 from parley.profile.extraction import Extraction
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
-from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
 from serving.workers.hosts import build_projector_dependencies
+from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list

@@ -26,7 +26,7 @@ from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.rooms.outcomes import Question
 from serving.api.profile_view import list_twin_questions
-from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RoomChecks
 from tests.fakes.extraction import ScriptedExtraction
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list

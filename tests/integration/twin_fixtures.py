@@ -27,9 +27,9 @@ from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.profile.extraction import Author
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
-from serving.ingestion_composition import build_ingestion_stores
-from serving.plan_store import PlanStore
 from serving.projection.projector import Projector, ProjectorDependencies
+from serving.stores.plan_store import PlanStore
+from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.encoders import RememberingEmbedder
 
 NOW = "2026-06-01T09:00:00+00:00"

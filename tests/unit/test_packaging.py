@@ -15,7 +15,7 @@ from packaging.utils import canonicalize_name
 from parley.errors import RequestError
 from parley.extras import EXTRAS
 from parley.settings import REPOSITORY, Settings
-from serving.ingestion_composition import load_connectors
+from serving.workers.ingestion_composition import load_connectors
 from tests.cli import run_cli
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]

@@ -1,7 +1,7 @@
 """Apply the links between entries. Apart from its own end date, only a link ends an entry or makes an exception to it.
 
-Links come from three sides. Code sees that two entries have the same key (`actors.knowing.profile.typed_links`). An LLM finds
-that one repeats or ends another in other words. An edit, a correction or a newer file drops an entry's words.
+Links come from three sides. Code sees that two entries have the same key (`typed_links.py`). An LLM finds that one
+repeats or ends another in other words. An edit, a correction or a newer file drops an entry's words.
 Entries that repeat each other form a view, and of two opposed views, the one that was stated last holds.
 
 `_Resolver._needs_agreement` alone decides which links wait for their person.

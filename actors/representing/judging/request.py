@@ -66,7 +66,7 @@ class MatchResult(NamedTuple):
 
 
 class OptionMatcher(Protocol):
-    """Reads the words of options for one person. `actors.representing.judging.judge` adds what follows from their facts."""
+    """Reads the words of options for one person. `judge.py` adds what follows from their facts."""
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Rate each option, leaving out how its time suits, and check it against its open limits. Raises LlmError."""

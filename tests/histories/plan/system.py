@@ -45,8 +45,8 @@ from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from serving.erasure.ledgers import erase_member
 from serving.erasure.rooms import erase_participant
 from serving.notifications.rules import derive_notifications
-from serving.plan_store import PlanStore
-from serving.project_context import ProjectContextService
+from serving.stores.plan_store import PlanStore
+from serving.workers.project_context import ProjectContextService
 from tests.fakes.debaters import Debater
 from tests.fakes.events import make_stated
 from tests.fakes.room_people import OPENED_AT, make_config

@@ -31,7 +31,7 @@ from parley.profile.unread import ReadingStatus
 from parley.profile.values import ProfileValue
 from parley.rooms.question import RoomQuestion
 from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
-from serving.room_index import read_stream
+from serving.stores.room_index import read_stream
 from tests.fakes.twin_handle import make_handle
 from tests.histories.harness import Crash, MortalJournal
 from tests.room_configs import configure_room

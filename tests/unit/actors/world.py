@@ -40,7 +40,7 @@ from parley.rooms.requests import ListRequest
 from parley.text.quotation import name_or_default
 from scenarios.library.volatile.journal import VolatileLeases
 from scenarios.library.volatile.twin import Discard, VolatileMemoryStore
-from serving.plan_store import PlanStore
+from serving.stores.plan_store import PlanStore
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal

@@ -33,7 +33,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from parley.rooms.verdicts import Draft, Response
-from serving.project_context import ProjectContextService
+from serving.workers.project_context import ProjectContextService
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.histories.harness import Crash, MortalJournal
 

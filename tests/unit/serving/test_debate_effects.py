@@ -30,7 +30,7 @@ from serving.notifications.calendar_events import list_events, render_icalendar
 from serving.notifications.content import describe_debate, describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.projection.recounts import RecountScheduler
-from serving.room_index import ListedRoom
+from serving.stores.room_index import ListedRoom
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.events import make_stated, make_time_booked
 from tests.fakes.room_people import OPENED_AT

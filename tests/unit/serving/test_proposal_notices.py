@@ -11,7 +11,7 @@ from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.submissions import CloseRequested, ContextChanged, ListsReviewed
 from serving.notifications.content import describe_notification
 from serving.notifications.rules import derive_notifications
-from serving.room_index import ListedRoom
+from serving.stores.room_index import ListedRoom
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time, view_openly
 
 DINNER = make_list("dinner", "pizza", "sushi")

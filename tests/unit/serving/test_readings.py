@@ -5,7 +5,7 @@ from pathlib import Path
 from negotiation.questions.interface import ParsedQuestion, ParseRequest
 from offline.questions.parser import OfflineQuestionParser, parse_question
 from parley.settings import Settings
-from serving.readings import ReusingParser
+from serving.api.readings import ReusingParser
 from tests.fakes.room_people import OPENED_AT
 
 

@@ -30,8 +30,8 @@ from parley.ports import Leases
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from serving.composition import Adapters, open_adapters
-from serving.request_counter import RETRIEVAL, RequestCounter
-from serving.twin_actor import build_local_dependencies, connect_to_host
+from serving.runtime.request_counter import RETRIEVAL, RequestCounter
+from serving.twins.actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values
 
 
@@ -165,7 +165,7 @@ async def _open_workspace(adapters: Adapters) -> Workspace:
 
     The operations are imported only now, and in a thread, so that a twin host starts fast and keeps answering.
     """
-    await asyncio.to_thread(import_module, "serving.chat_workspace")
-    from serving.chat_workspace import ChatWorkspace
+    await asyncio.to_thread(import_module, "serving.twins.chat_workspace")
+    from serving.twins.chat_workspace import ChatWorkspace
 
     return ChatWorkspace(adapters)

@@ -30,7 +30,7 @@ from parley.settings import Settings
 from parley.settings.groups import Thinking
 from parley.system.concurrency import share_calls
 from serving.auth.encryption import build_cipher
-from serving.destinations import announce_destinations
+from serving.providers.destinations import announce_destinations
 
 log = logging.getLogger(__name__)
 

@@ -36,11 +36,11 @@ from serving.api.recommendations import ChoiceIn, Recommendation, Recommendation
 from serving.api.rooms import view_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
-from serving.chat_citations import cite_room, list_own_tasks, quote_room
 from serving.composition import Adapters
 from serving.notifications.content import describe_wait
-from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 from serving.services import Services
+from serving.stores.chat_citations import cite_room, list_own_tasks, quote_room
+from serving.stores.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 
 _MAX_ROOMS = 20
 _MAX_CURRENT_ROOMS = 100

@@ -22,10 +22,10 @@ from memory.files.originals import iter_originals
 from parley.errors import SyncError
 from parley.settings import Settings
 from parley.system.processes import ServerFailed, make_private
-from serving import age
 from serving.auth.tokens import KEY_FILE
 from serving.bot.messenger import KEY_FOLDER
 from serving.composition import build_object_store, move_originals
+from serving.maintenance import age
 from serving.runtime import lifecycle
 from serving.runtime.embedded_servers import postgres_folder
 
@@ -111,7 +111,7 @@ def restore_backup(settings: Settings, file: Path, identity: Path | None = None)
     if any(folder.glob("*")):
         raise ServerFailed(f"{folder} is not empty. Set PARLEY_STATE to an empty or new folder.")
 
-    from serving.rebuild import fill_projections  # Imports the whole server, which a backup does not need.
+    from serving.maintenance.rebuild import fill_projections  # Imports the whole server, which a backup does not need.
 
     try:
         with _translate_file_errors(file):

@@ -144,7 +144,7 @@ async def _require_answer(choice: ModelChoice, settings: Settings) -> None:
 
 async def _check_models(settings: Settings) -> AsyncIterator[DoctorFinding]:
     """Check the search model, and the LLM that the server would use: that of the settings, or one from the page."""
-    from serving.llm_connection import ActiveLlm
+    from serving.providers.llm_connection import ActiveLlm
 
     if not (settings.has_model or settings.stores.postgres_url or (postgres_folder(settings) / "data").exists()):
         yield _OFFLINE

@@ -9,8 +9,8 @@ from parley.chat import PageLink
 from parley.description import format_day
 from parley.plan import Decision, PlanLine
 from parley.records import Evidence
-from serving.plan_store import PlanStore
-from serving.room_index import ListedRoom
+from serving.stores.plan_store import PlanStore
+from serving.stores.room_index import ListedRoom
 
 
 def quote_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:

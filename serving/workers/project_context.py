@@ -20,7 +20,7 @@ from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.rooms.budgets import measure_spending
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
-from serving.room_index import read_listed_room
+from serving.stores.room_index import read_listed_room
 
 _MAX_NOTES = 200
 _MAX_PASSAGES = 8

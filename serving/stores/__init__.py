@@ -1,0 +1,1 @@
+"""Rooms and plans as operations and workers read them. They need `negotiation`, so they are not in `memory`."""
