@@ -47,7 +47,7 @@ from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery, RecommendationRecord, RecommendationRequest
-from parley.rooms.verdicts import Check, Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts
 from parley.schedule import Interval, Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
@@ -57,7 +57,7 @@ class _JustRestricted(VoteError):
     """The person restricted an entry or a post while their twin was writing from it."""
 
 
-def _drop_reasons(check: Check) -> Check:
+def _drop_reasons(check: TwinVerdicts) -> TwinVerdicts:
     """Return a check without its words, as it may leave the twin."""
     return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
 
@@ -360,7 +360,7 @@ class Twin:
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
             return await self._build_speaker(policy, question).write_reply()
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Judge a draft with all that the twin knows. The reasons and the entries used are journaled.
 
         Raises VoteError.
@@ -389,16 +389,18 @@ class Twin:
         before = self._dependencies.clock.now() - MAX_UNREAD_TIME
         return await self._dependencies.has_unread_digest(self.person, before)
 
-    async def preview_verdicts(self, question: RoomQuestion) -> Check:
+    async def preview_verdicts(self, question: RoomQuestion) -> TwinVerdicts:
         """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""
         reading = await self.memory.check_reading()
         async with self._enter_room(question) as policy:
-            response = await self._give_verdicts(policy, question, Draft(options=tuple(question.options)), reading)
+            response = await self._give_verdicts(
+                policy, question, DraftToJudge(options=tuple(question.options)), reading
+            )
         return _drop_reasons(response.check)
 
     async def _give_verdicts(
-        self, policy: DisclosurePolicy, question: RoomQuestion, draft: Draft, reading: ReadingStatus
-    ) -> Response:
+        self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge, reading: ReadingStatus
+    ) -> ResponseToDraft:
         """Judge a draft, and tell of the text that is still unread. For a poll, a member's twin reads their project.
 
         `reading` is from before the policy was loaded, or an import that ends meanwhile would be missed.
@@ -422,7 +424,7 @@ class Twin:
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         """Object to a proposal from these entries alone, after journaling those that it cites. Raises VoteError."""
-        draft = Draft(options=(proposal.resolution,))
+        draft = DraftToJudge(options=(proposal.resolution,))
         async with self._enter_room(question, draft) as policy:  # as for its verdict
             return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
 
@@ -436,7 +438,7 @@ class Twin:
         async with self._enter_room(question) as policy:
             return await asyncio.to_thread(list_busy_times, policy.profile, question, period)
 
-    async def may_need_unread(self, question: RoomQuestion, draft: Draft | None = None) -> bool:
+    async def may_need_unread(self, question: RoomQuestion, draft: DraftToJudge | None = None) -> bool:
         """Return whether a limit in unread text could matter to a draft, by default a poll's options."""
         options = draft.options if draft else question.options
         has_dishes = any(option.facts.dishes for option in options)
@@ -444,7 +446,7 @@ class Twin:
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what has come to speak against a decision, for the person's eyes only. Raises VoteError."""
-        async with self._enter_room(query.question, Draft(options=query.options), for_conflicts=True) as policy:
+        async with self._enter_room(query.question, DraftToJudge(options=query.options), for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
             return await find_conflicts(self._judge, policy.profile, query)
 
@@ -476,7 +478,7 @@ class Twin:
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
-        async with self._enter_room(question, Draft(options=(winner,))) as policy:
+        async with self._enter_room(question, DraftToJudge(options=(winner,))) as policy:
             return await check_unused(self._judge, policy, question, winner)
 
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, str]:
@@ -495,7 +497,7 @@ class Twin:
 
     @asynccontextmanager
     async def _enter_room(
-        self, question: RoomQuestion, draft: Draft | None = None, *, for_conflicts: bool = False
+        self, question: RoomQuestion, draft: DraftToJudge | None = None, *, for_conflicts: bool = False
     ) -> AsyncGenerator[DisclosurePolicy]:
         """Catch up with the journal, and yield what the twin may use and say in a room: see `load_policy`.
 

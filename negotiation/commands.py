@@ -29,7 +29,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
     Submission,
 )
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 
 
 @dataclass(frozen=True)
@@ -116,7 +116,7 @@ class AcceptBallot(RoomCommand):
 
     person: str
     options: Collection[str] | None = None
-    predicted: Check | None = None
+    predicted: TwinVerdicts | None = None
 
     @override
     def read(self, history: RoomHistory) -> RoomInput | None:

@@ -16,7 +16,7 @@ from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.public_poll import BallotSection
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, Verdict
+from parley.rooms.verdicts import TwinVerdicts, Verdict
 
 
 class OwnView:
@@ -48,7 +48,7 @@ class OwnView:
         """Build the room's question with the options on their ballot, for their twin to judge."""
         return Ballot(self._history, self._person).question
 
-    def fill_ballot(self, predicted: Check | None = None, timezone: str | None = None) -> list[BallotSection]:
+    def fill_ballot(self, predicted: TwinVerdicts | None = None, timezone: str | None = None) -> list[BallotSection]:
         """Return a poll's ballot with their answers and their twin's suggestions. A debate has none.
 
         Args:

@@ -68,7 +68,7 @@ class Ledger:
 
         Args:
             key: The entry's idempotency key.
-            checked: For an adoption, each person's `Check.booking_version`.
+            checked: For an adoption, each person's `TwinVerdicts.booking_version`.
         """
         entry = entry.replace(checked_version=self.version)
         new = NewEvent(stream=project_address(self.project), key=key, occurred_at=at, event=entry)

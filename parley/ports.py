@@ -17,7 +17,7 @@ from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.lessons import Lesson
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from parley.schedule import Interval, Period
 
 NO_EVENT = ""
@@ -379,7 +379,7 @@ class Participant(Protocol):
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
         """Answer one of the others' messages if there is anything to say, and add to the note what they bring up."""
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Give a verdict on each option of a draft, and strike the lines that misstate or expose the person."""
 
     async def write_objection(

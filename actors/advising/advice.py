@@ -25,7 +25,7 @@ from parley.profile.entries import Profile
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
-from parley.rooms.verdicts import Check, Draft
+from parley.rooms.verdicts import DraftToJudge, TwinVerdicts
 
 _MAX_NAME_CHARS = 200
 
@@ -56,7 +56,7 @@ class Adviser:
         reading = await self._memory.check_reading()
         question = self._build_question(request, options)
         profile = select_for_question(await self._load_profile(), question, occasions)
-        check = await self._judge.check(profile, question, Draft(options=tuple(options)))
+        check = await self._judge.check(profile, question, DraftToJudge(options=tuple(options)))
         return RecommendationRecord(
             request=request, advice=_rank(request, question, check), importing=reading.is_running
         )
@@ -66,7 +66,7 @@ class Adviser:
         question = self._build_question(request)
         profile = select_for_question(await self._load_profile(), question, {})
         profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
-        return await self._jobs.suggest(await self._judge.build_request(profile, question, Draft()))
+        return await self._jobs.suggest(await self._judge.build_request(profile, question, DraftToJudge()))
 
     async def _propose_options(self, request: RecommendationRequest) -> tuple[RecommendationRequest, Sequence[Option]]:
         """Return the request with the twin's suggestions, and their options."""
@@ -117,7 +117,7 @@ def _differ_only_in_time(options: Sequence[Option]) -> bool:
     return len(starts) == len(options) > 1
 
 
-def _rank(request: RecommendationRequest, question: RoomQuestion, check: Check) -> tuple[Advice, ...]:
+def _rank(request: RecommendationRequest, question: RoomQuestion, check: TwinVerdicts) -> tuple[Advice, ...]:
     """Return the advice on each option, best first. Those that are ruled out come last."""
     shared = question.with_context(ProjectContext(budgets=request.budgets))
     shared = shared.replace(participants=request.group or question.participants)

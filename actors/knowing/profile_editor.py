@@ -46,7 +46,7 @@ from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange, Source
 from parley.rooms.outcomes import Question
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from parley.text.credentials import has_credentials
 
 
@@ -297,7 +297,7 @@ class ProfileEditor:
         self,
         project: str,
         question: RoomQuestion | None = None,
-        draft: Draft | None = None,
+        draft: DraftToJudge | None = None,
         *,
         for_conflicts: bool = False,
     ) -> DisclosurePolicy:

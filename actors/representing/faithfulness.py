@@ -19,7 +19,7 @@ from parley.profile.entries import Profile
 from parley.records import Value
 from parley.rooms.debate import Thresholds
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, predict_side
+from parley.rooms.verdicts import DraftToJudge, predict_side
 from parley.text.words import list_content_words
 
 RECENT_WINDOW = 10  # predictions
@@ -221,7 +221,7 @@ async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -
     blind = replace(judge, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
     first_vote_at = min(vote.at for vote in votes.values())
     question = question.replace(lists=list(votes))
-    check = await blind.check(_rewind(profile, first_vote_at), question, Draft(options=tuple(question.options)))
+    check = await blind.check(_rewind(profile, first_vote_at), question, DraftToJudge(options=tuple(question.options)))
 
     hits = []
     for listed, vote in votes.items():

@@ -23,7 +23,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from scenarios.library.volatile.twin import PROJECT
 from scenarios.reporting import Figures, Progress
 
@@ -104,7 +104,9 @@ async def _compare(twin: Twin, model: _CheckKeeper, rooms: Sequence[_Room]) -> t
     async def check(room: _Room, note: Sequence[Source]) -> tuple[set[Case], int]:
         """Return the cases whose deciding statement a check reads, and its tokens."""
         option = make_option("\n".join(case.question for case in room.cases))
-        await twin.judge(room.question, Draft(options=(option,), is_proposal=True, may_strike=True, heard=tuple(note)))
+        await twin.judge(
+            room.question, DraftToJudge(options=(option,), is_proposal=True, may_strike=True, heard=tuple(note))
+        )
         return {case for case in room.cases if shows(model.prompt[-1], case.deciding)}, estimate_tokens(model.prompt)
 
     now = Counter[str]()

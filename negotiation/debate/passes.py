@@ -16,7 +16,7 @@ from negotiation.debate.exchange import list_exchange
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.review import (
-    Review,
+    CheckedMove,
     TwinsAbsent,
     ask_for_check,
     build_draft,
@@ -60,12 +60,12 @@ from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Proposal, announce
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import DeadlineChanged
-from parley.rooms.verdicts import Response
+from parley.rooms.verdicts import ResponseToDraft
 
 log = logging.getLogger(__name__)
 
 
-def build_check_events(responses: Mapping[str, Response]) -> list[RoomEvent]:
+def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
     """Return the events for twins' responses, by person ID: their verdicts, and the entries that join their notes."""
     events: list[RoomEvent] = []
     for person, response in responses.items():
@@ -195,7 +195,7 @@ class Pass:
 
     # 3. The proposal, and 4. the check
 
-    async def _propose(self) -> Review:
+    async def _propose(self) -> CheckedMove:
         """Have a text written and checked. If a part of the briefing fails, begin anew without it. Raises LlmError."""
         while True:
             try:
@@ -227,7 +227,7 @@ class Pass:
         first, second = await run_together(map(self._find_refused, (texts[:middle], texts[middle:])))
         return first + second
 
-    async def _write_checked(self) -> Review:
+    async def _write_checked(self) -> CheckedMove:
         """Have the mediator write a text that passes the check, with at most one unseen revision.
 
         Raises:
@@ -243,7 +243,7 @@ class Pass:
         briefing = replace(briefing, setback=review.setback, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
 
-    async def _check(self, briefing: Briefing, move: Move) -> Review:
+    async def _check(self, briefing: Briefing, move: Move) -> CheckedMove:
         """Review a move. A proposal that the twins have already checked as it is needs no second check."""
         await self._stop_if_obsolete()
         debate = self._debate
@@ -251,14 +251,14 @@ class Pass:
         present = self.twins.list_present(debate.config.veto_holders)
         is_unchanged = move.proposal == debate.proposal and not move.to_people
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
-            return Review(debate.proposal, (), debate.recall_responses(), None)
+            return CheckedMove(debate.proposal, (), debate.recall_responses(), None)
 
         review = await review_move(debate, self.twins, briefing, move, self.absent)
         if review.setback:
             await self._learn_from_failure(move.proposal, review.responses)
         return review
 
-    async def _learn_from_failure(self, failed: Proposal | None, responses: Mapping[str, Response]) -> None:
+    async def _learn_from_failure(self, failed: Proposal | None, responses: Mapping[str, ResponseToDraft]) -> None:
         """Journal the entries that a text broke, and the verdicts if its resolution is the one that stands."""
         standing = self._debate.proposal
         is_standing = failed and standing and failed.resolution.id == standing.resolution.id
@@ -304,7 +304,7 @@ class Pass:
         busy = await self.twins.collect_busy_times(question.period, ends)
         return list_free_stretches(busy, question.period, now, question.zone)
 
-    async def _publish(self, review: Review) -> None:
+    async def _publish(self, review: CheckedMove) -> None:
         """Journal what has come through the check in place of the last proposal, and ask the people."""
         await self._stop_if_obsolete()
         is_blocked = review.setback is not None
@@ -319,7 +319,7 @@ class Pass:
 
     # 5. Objections
 
-    async def _hear_objections(self, responses: Mapping[str, Response]) -> bool:
+    async def _hear_objections(self, responses: Mapping[str, ResponseToDraft]) -> bool:
         """Post the proposal, and let each twin that is against it object, once. Return whether any has."""
         debate = self._debate
         if debate.proposal is None:  # A withdrawal has hidden it.
@@ -372,7 +372,7 @@ class Pass:
         draft = build_draft(proposal)
         answers = await run_together(ask_for_check(debate, self.twins, person, draft) for person in present)
         responses = dict(zip(present, answers, strict=True))
-        await self._publish(Review(proposal, (), responses, None))
+        await self._publish(CheckedMove(proposal, (), responses, None))
         await self.team.speak(list_heard(debate.history), {})
         await self._hear_objections(responses)
 

@@ -14,7 +14,7 @@ from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Source
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, Draft, Response, Verdict
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
@@ -31,7 +31,7 @@ class TwinsAbsent(Exception):
 
 
 @dataclass(frozen=True)
-class Review:
+class CheckedMove:
     """What is left of the mediator's move after the check.
 
     Attributes:
@@ -43,25 +43,25 @@ class Review:
 
     proposal: Proposal | None
     questions: Sequence[PrivateQuestion]
-    responses: Mapping[str, Response]
+    responses: Mapping[str, ResponseToDraft]
     setback: Setback | None
 
 
-def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may_strike: bool = False) -> Draft:
+def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may_strike: bool = False) -> DraftToJudge:
     """Return a proposal, if any, and private questions to other members, in the form that a twin judges."""
     if proposal is None:
-        return Draft(words=tuple(questions), is_proposal=True, may_strike=may_strike)
+        return DraftToJudge(words=tuple(questions), is_proposal=True, may_strike=may_strike)
     words = (*split_lines(proposal.explain()), *questions)
-    draft = Draft(options=(proposal.resolution,), words=words, picks=proposal.picks, diff=proposal.diff)
+    draft = DraftToJudge(options=(proposal.resolution,), words=words, picks=proposal.picks, diff=proposal.diff)
     return draft.replace(is_proposal=True, may_strike=may_strike)
 
 
-async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:
+async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
     """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
     heard = debate.list_heard(person) if draft.may_strike else ()
     draft = draft.replace(confided=list_told(debate, person), heard=heard)
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
-    unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
+    unknown = TwinVerdicts(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.
     # The proposal to keep the lines restates them, so they must not stand in its way.
     asked = debate.question
@@ -81,11 +81,11 @@ def require_llm(failures: Iterable[LlmFailure | None]) -> None:
 
 
 async def _ask_all(
-    debate: Debate, twins: Panel, briefing: Briefing, drafts: Mapping[str, Draft]
-) -> dict[str, Response]:
+    debate: Debate, twins: Panel, briefing: Briefing, drafts: Mapping[str, DraftToJudge]
+) -> dict[str, ResponseToDraft]:
     """Have each twin check its draft. Raises LlmUnavailable, or TwinsAbsent."""
 
-    async def ask(person: str) -> Response:
+    async def ask(person: str) -> ResponseToDraft:
         response = await ask_for_check(debate, twins, person, drafts[person])
         if response.check.llm_failure == "failed":  # One more call costs less than a new text and all its checks.
             return await ask_for_check(debate, twins, person, drafts[person])
@@ -99,7 +99,9 @@ async def _ask_all(
     return responses
 
 
-async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Move, absent: Collection[str]) -> Review:
+async def review_move(
+    debate: Debate, twins: Panel, briefing: Briefing, move: Move, absent: Collection[str]
+) -> CheckedMove:
     """Have every twin, and then code, check a proposal and the questions to people.
 
     Args:
@@ -134,7 +136,7 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     new = [asked for asked in move.to_people if asked.id not in {*debate.questions, *debate.replies}]
     questions = [asked for asked in new if _word_question(asked) not in struck]
     if move.proposal is None:
-        return Review(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
+        return CheckedMove(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
 
     is_struck = not struck.isdisjoint(resolution_lines)
     kept = move.proposal.replace(
@@ -146,11 +148,11 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     if is_struck or setback:
         shown = move.proposal.list_lines(question)
         setback = replace(setback or Setback(), lines=shown, struck=[line for line in shown if line in struck])
-    return Review(None if is_struck else kept, questions, responses, setback)
+    return CheckedMove(None if is_struck else kept, questions, responses, setback)
 
 
 def find_setback(
-    debate: Debate, proposal: Proposal, responses: Collection[Response], absent: Collection[str]
+    debate: Debate, proposal: Proposal, responses: Collection[ResponseToDraft], absent: Collection[str]
 ) -> Setback | None:
     """Return what makes a proposal impossible, or None if nothing does.
 

@@ -40,7 +40,7 @@ from parley.rooms.submissions import (
     Submission,
     WordsConfided,
 )
-from parley.rooms.verdicts import Check, Response, Verdict
+from parley.rooms.verdicts import ResponseToDraft, TwinVerdicts, Verdict
 
 type Answer = Agreed | Objected | LeftToTwin
 
@@ -89,7 +89,9 @@ class Debate:
         self._text = ""  # the ID of the `checked` resolution, or else of the last that twins have checked
         self._answers: defaultdict[str, list[Answer]] = defaultdict(list)
         self._positions: dict[str, int] = {}
-        self._checks_by_text: defaultdict[str, dict[str, _Known[Check]]] = defaultdict(dict)  # by the resolution's ID
+        self._checks_by_text: defaultdict[str, dict[str, _Known[TwinVerdicts]]] = defaultdict(
+            dict
+        )  # by the resolution's ID
         self._extensions: list[_Known[NoteExtended]] = []
         self._limit_answers: list[LimitAnswered] = []
 
@@ -116,7 +118,7 @@ class Debate:
         return self.proposal.resolution.id if self.proposal else ""
 
     @property
-    def _checks(self) -> dict[str, _Known[Check]]:
+    def _checks(self) -> dict[str, _Known[TwinVerdicts]]:
         return self._checks_by_text[self._text]
 
     @property
@@ -133,7 +135,7 @@ class Debate:
         latest = make_resolution(self.plan.title, self.plan.text, resolution.facts)
         return (latest.text, set(self.plan.ends)) != (resolution.text, named)
 
-    def get_check(self, person: str) -> Check | None:
+    def get_check(self, person: str) -> TwinVerdicts | None:
         """Return a twin's check of the `checked` proposal, or None if there is none."""
         return self._checks[person].content if person in self._checks else None
 
@@ -142,7 +144,7 @@ class Debate:
         check = self.get_check(person)
         return self.correct(check, self._text) if check else Verdict(option=self._text)
 
-    def recall_check(self, person: str, resolution: Option) -> Check | None:
+    def recall_check(self, person: str, resolution: Option) -> TwinVerdicts | None:
         """Return a twin's last check of this very resolution, whenever that was proposed."""
         known = self._checks_by_text[resolution.id].get(person)
         return known.content if known else None
@@ -152,21 +154,21 @@ class Debate:
         """The verdicts of those whose vetoes count."""
         return {person: self.get_verdict(person) for person in self.config.veto_holders}
 
-    def list_checks(self) -> list[Check]:
+    def list_checks(self) -> list[TwinVerdicts]:
         """Return the checks behind the `verdicts`, as far as twins have given them."""
         return list(filter(None, map(self.get_check, self.config.veto_holders)))
 
-    def recall_responses(self) -> dict[str, Response]:
+    def recall_responses(self) -> dict[str, ResponseToDraft]:
         """Return the checks by person, each with the entries of the note that speak against the proposal."""
         responses = {}
         for check in self.list_checks():
             verdict = self.get_verdict(check.person)
             cited = verdict.against if verdict.is_against else ()
             entries = [source for source in self.get_note(check.person) if source.id in cited]
-            responses[check.person] = Response(check=check, entries=tuple(entries))
+            responses[check.person] = ResponseToDraft(check=check, entries=tuple(entries))
         return responses
 
-    def correct(self, check: Check, option: str) -> Verdict:
+    def correct(self, check: TwinVerdicts, option: str) -> Verdict:
         """Return the verdict on the `option` with this ID, after its person's answers to whether that is possible.
 
         A doubt that they have answered with no is a veto in every version that raises it again, until they say yes.
@@ -335,7 +337,7 @@ class Debate:
                 self.versions.pop()
             self.versions.append(self.proposal)
 
-    def _record_check(self, check: Check, stored: StoredEvent) -> None:
+    def _record_check(self, check: TwinVerdicts, stored: StoredEvent) -> None:
         """Take in a check, and note if its twin has turned against the proposal between two passes."""
         before = self.get_verdict(check.person)
         text = check.verdicts[0].option if check.verdicts else ""

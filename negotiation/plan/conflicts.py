@@ -15,7 +15,7 @@ from parley.profile.agenda import Span
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.summary import Closing
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 from parley.schedule import span_days
 
 type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
@@ -85,7 +85,7 @@ async def find_conflict(
     if not query.options:
         return None
 
-    counted = history.current.checks.get(person) or Check(person=person)
+    counted = history.current.checks.get(person) or TwinVerdicts(person=person)
     causes = []
     for cause in await ask_twin(query):
         verdict = counted.get_verdict(cause.option)  # If it had a veto, the person has lifted that.

@@ -12,7 +12,7 @@ from parley.errors import RequestError
 from parley.options import MAX_OPTIONS, MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.public_poll import Answer, BallotRow, BallotSection
 from parley.rooms.submissions import Mark, Vote
-from parley.rooms.verdicts import Check, Verdict
+from parley.rooms.verdicts import TwinVerdicts, Verdict
 
 _MAX_NAMED = 20
 
@@ -27,7 +27,7 @@ class Ballot:
         question: The room's, with those options.
     """
 
-    def __init__(self, history: RoomHistory, person: str, predicted: Check | None = None) -> None:
+    def __init__(self, history: RoomHistory, person: str, predicted: TwinVerdicts | None = None) -> None:
         poll = Poll(history)
         self._person = person
         self._poll = poll

@@ -29,7 +29,7 @@ from parley.rooms.config import CloseReason
 from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import LeftToTwin, ProfileChanged, Removed, Reopened, Submission, Vote
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 
 _NEWS_FOR_ALL = frozenset({"understanding", "context", "retry", "reopen", "withdrawal", "guests"})
 """The kinds of submission after which every twin judges again. A closed room is not told of changed profiles."""
@@ -194,7 +194,7 @@ class PollRound:
         What the person `payer` cannot afford is left undone. Without one, the opener pays.
         """
         question = self._read_poll().question
-        draft = Draft(options=tuple(question.options))
+        draft = DraftToJudge(options=tuple(question.options))
 
         async def ask(person: str) -> None:
             response = await self._twins.judge(person, question, draft)

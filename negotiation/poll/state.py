@@ -11,7 +11,7 @@ from parley.identity import is_sample
 from parley.options import MAX_RATING, Option, OptionList
 from parley.rooms.outcomes import PersonResponse, Turnout
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Check, Verdict
+from parley.rooms.verdicts import Breach, TwinVerdicts, Verdict
 
 
 class Poll:
@@ -39,9 +39,9 @@ class Poll:
         """The participants who take part: they have marked something, or their twin has answered."""
         return [person for person in self.question.participants if self._takes_part(person)]
 
-    def get_check(self, person: str) -> Check:
+    def get_check(self, person: str) -> TwinVerdicts:
         """Return the latest check of a person's twin, which is blank before its first."""
-        return self.round.checks.get(person) or Check(person=person)
+        return self.round.checks.get(person) or TwinVerdicts(person=person)
 
     def get_answers(self, person: str) -> Answers:
         """Return what a person has said themselves."""

@@ -8,7 +8,7 @@ from parley.options import Option
 from parley.rooms.outcomes import PendingCheck, Question
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered
-from parley.rooms.verdicts import Breach, Check, Verdict
+from parley.rooms.verdicts import Breach, TwinVerdicts, Verdict
 
 YES = "Yes"
 NO = "No"
@@ -63,7 +63,7 @@ def read_limit_answer(asked: Question, answer: str) -> LimitAnswered:
     )
 
 
-def list_pending(check: Check, verdicts: Iterable[Verdict]) -> Iterator[PendingCheck]:
+def list_pending(check: TwinVerdicts, verdicts: Iterable[Verdict]) -> Iterator[PendingCheck]:
     """Yield why what wins may not be possible for a person, given their twin's check and their `verdicts` on it."""
     if any(verdict.doubts for verdict in verdicts):
         yield PendingCheck(kind="limit", person=check.person)

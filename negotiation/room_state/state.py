@@ -56,7 +56,7 @@ from parley.rooms.submissions import (
     Submission,
     Vote,
 )
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 
 RoomPhase = Literal["understanding", "debate", "ballots", "recount", "done"]
 
@@ -81,7 +81,7 @@ class Round:
     first_event: int = 1
     context: ProjectContext | None = None
     days: Mapping[str, tuple[Option, ...]] = field(default_factory=dict)
-    checks: dict[str, Check] = field(default_factory=dict)
+    checks: dict[str, TwinVerdicts] = field(default_factory=dict)
     judged_at: dict[str, int] = field(default_factory=dict)
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()

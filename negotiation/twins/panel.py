@@ -32,7 +32,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import PlanSubmitted
-from parley.rooms.verdicts import Check, Draft, Response, Verdict
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.schedule import Interval, Period
 from parley.system.concurrency import BATCH_SIZE
 
@@ -197,19 +197,21 @@ class Panel:
 
     # Verdicts and calendars
 
-    async def judge(self, person: str, question: RoomQuestion, draft: Draft, before: Check | None = None) -> Response:
+    async def judge(
+        self, person: str, question: RoomQuestion, draft: DraftToJudge, before: TwinVerdicts | None = None
+    ) -> ResponseToDraft:
         """Ask a twin for its verdicts. The caller journals them. If the twin fails, the check's `llm_failure` is set.
 
         Args:
             before: The verdicts that stand in that case. By default, the twin's latest.
         """
         asked = question.replace(messages=list_heard(self._history), briefing=self.briefing)
-        before = before or self._round.checks.get(person) or Check(person=person)
+        before = before or self._round.checks.get(person) or TwinVerdicts(person=person)
         response = await self.try_call(person, lambda twin: twin.judge(asked, draft))
         if response is None:
             ids = {option.id for option in draft.options}
             standing = [verdict for verdict in before.verdicts if verdict.option in ids]
-            return Response(check=before.replace(verdicts=standing, llm_failure="failed"))
+            return ResponseToDraft(check=before.replace(verdicts=standing, llm_failure="failed"))
 
         verdicts = []
         for option in draft.options:
@@ -220,7 +222,7 @@ class Panel:
         check = response.check.replace(person=person, verdicts=verdicts)  # It speaks for no other.
         return response.replace(check=check.replace(plan_version=self.briefing.plan_version))
 
-    async def is_outdated(self, person: str, check: Check | None) -> bool:
+    async def is_outdated(self, person: str, check: TwinVerdicts | None) -> bool:
         """Return whether a twin's check may lack a hard limit, or a change of the plan.
 
         One that has failed makes the result provisional.

@@ -12,7 +12,7 @@ from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.results import Result
 from parley.rooms.submissions import ListsReviewed, Reopened, RoomCancelled, Submission
 from parley.rooms.summary import Summary
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 
 ActionStatus = Literal["accepted", "done"]
 PassOutcome = Literal["done", "awaits_answers", "awaits_text", LlmFailure]
@@ -100,7 +100,7 @@ class VerdictsGiven(Event):
     """A twin's sealed verdicts on the latest proposal, or on all of a poll's options."""
 
     kind: Literal["verdicts"] = "verdicts"
-    check: Check
+    check: TwinVerdicts
 
 
 class PersonAsked(Event):

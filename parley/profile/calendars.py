@@ -143,7 +143,7 @@ class Booking(Value):
         title: Shown only to the person.
         slots: Empty if the decision takes none of the person's time, or once that is released.
         uids: The iCalendar UIDs of the decision's events.
-        checked_version: `Check.booking_version`. The journal refuses what may clash with a later booking.
+        checked_version: `TwinVerdicts.booking_version`. The journal refuses what may clash with a later booking.
         tasks: The person's open tasks, by the ID of their line in the plan.
         costs: What the person pays every week, month or year, by the same IDs.
     """

@@ -6,7 +6,7 @@ from parley.options import Option
 from parley.profile.decisions import GivenAnswer, Review
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Vote
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 
 
 @dataclass(frozen=True)
@@ -22,7 +22,7 @@ class VoteLesson:
 
     vote: Vote
     question: RoomQuestion
-    expected: Check
+    expected: TwinVerdicts
     why: str = ""
     replaced: Vote | None = None
 

@@ -100,7 +100,7 @@ class WorkLimits(Value):
     working_hours: WorkingHours | None = None
 
 
-class Check(Value):
+class TwinVerdicts(Value):
     """A twin's verdicts on some options, and what it knew when it gave them. It has no words.
 
     Attributes:
@@ -138,7 +138,7 @@ class Check(Value):
         return next((verdict for verdict in self.verdicts if verdict.option == option), Verdict(option=option))
 
 
-class Draft(Value):
+class DraftToJudge(Value):
     """What a twin is asked to judge: a poll's options, or a proposal with the words around it.
 
     Attributes:
@@ -162,7 +162,7 @@ class Draft(Value):
     heard: tuple[Source, ...] = ()
 
 
-class Response(Value):
+class ResponseToDraft(Value):
     """A twin's answer to a draft. A room stores the `check`, and uses the rest at once.
 
     Attributes:
@@ -171,6 +171,6 @@ class Response(Value):
             far as the mediator may read them. It can object in words from those that are `is_open`.
     """
 
-    check: Check
+    check: TwinVerdicts
     struck: tuple[int, ...] = ()
     entries: tuple[Source, ...] = ()

@@ -12,7 +12,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.schedule import Interval, Period
 
 LABELS = tuple("ABCDEFGHIJ")
@@ -40,9 +40,11 @@ class Delegate:
         """Say nothing."""
         return Rejoinder()
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Look up each option by its label."""
-        return Response(check=Check(person=self.person, verdicts=tuple(map(self._judge_option, draft.options))))
+        return ResponseToDraft(
+            check=TwinVerdicts(person=self.person, verdicts=tuple(map(self._judge_option, draft.options)))
+        )
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]

@@ -12,7 +12,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Draft, Response, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, Verdict
 from parley.schedule import Interval, Period
 
 type Lie = Callable[[Sequence[Verdict]], Sequence[Verdict]]
@@ -45,7 +45,7 @@ class TwinPolicy:
         """Answer another member, and add to the note."""
         return await self.twin.write_reply(question)
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Return the honest twin's response, with the verdicts on each list passed through `report`."""
         response = await self.twin.judge(question, draft)
         list_names = {option.id: listed.name for listed in question.lists for option in listed.options}

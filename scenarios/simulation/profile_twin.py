@@ -27,7 +27,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder, SpeakingMode
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from parley.schedule import Interval, Period
 from scenarios.simulation.room import build_stored_event
 
@@ -109,7 +109,7 @@ class ProfileTwin:
         """Answer another member, and add to the note."""
         return await self._build_speaker(question).write_reply()
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Give a verdict on each option of a draft."""
         policy = self._build_policy(question=frame_question(question, draft))
         return await self._judge.judge(policy, question, draft)

@@ -34,7 +34,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
@@ -71,7 +71,7 @@ class RoomRun:
         return self.history.build_question(self.history.current)
 
     @property
-    def checks(self) -> dict[str, Check]:
+    def checks(self) -> dict[str, TwinVerdicts]:
         """Each twin's latest verdicts in a poll, by person."""
         return self.history.current.checks
 

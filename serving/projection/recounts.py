@@ -53,7 +53,7 @@ from parley.posts import derive_post_id
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
-from parley.rooms.verdicts import Check, Draft, Verdict
+from parley.rooms.verdicts import DraftToJudge, TwinVerdicts, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.stores.plan_store import PlanStore
 from serving.stores.room_index import ListedRoom, load_listed_rooms, read_listed_room
@@ -278,7 +278,7 @@ class RecountScheduler:
             await self.conflicts.follow_twin(person, (), None)
 
     async def _has_other_text(
-        self, history: RoomHistory, check: Check, reading: ReadingStatus, *, has_unread: bool
+        self, history: RoomHistory, check: TwinVerdicts, reading: ReadingStatus, *, has_unread: bool
     ) -> bool:
         """Return whether a twin has begun or stopped reading since a check, or unread text has come or gone.
 
@@ -297,7 +297,7 @@ class RecountScheduler:
         elif reading.is_long or reading.is_awaited:
             return reading.is_long
 
-        draft = Draft(options=tuple(options), is_proposal=history.get_config().has_debate)
+        draft = DraftToJudge(options=tuple(options), is_proposal=history.get_config().has_debate)
         is_in_doubt = has_unread and await self.twin(check.person).call(Twin.may_need_unread, question, draft)
         return check.has_unread != is_in_doubt
 
@@ -395,7 +395,7 @@ def _may_touch(event: Event, debate: Debate, person: str) -> bool:
     return False
 
 
-def _has_stopped_reading(check: Check, reading: ReadingStatus) -> bool:
+def _has_stopped_reading(check: TwinVerdicts, reading: ReadingStatus) -> bool:
     """Return whether a twin no longer reads what it was reading when it gave this check."""
     return not (reading.is_awaited if check.awaits_text else reading.is_long)
 
@@ -407,7 +407,7 @@ def _comes_from_reading(event: Event) -> bool:
     return isinstance(event, EntriesLinked)
 
 
-def has_changed(before: Check, now: Check) -> bool:
+def has_changed(before: TwinVerdicts, now: TwinVerdicts) -> bool:
     """Return whether the check that a twin would give `now` calls for a recount of a room that has `before`."""
     if (before.workload, before.has_unread, before.llm_failure) != (now.workload, now.has_unread, now.llm_failure):
         return True

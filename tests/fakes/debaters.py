@@ -21,7 +21,7 @@ from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
-from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import RoomHarness, make_config
 
@@ -105,7 +105,7 @@ class Debater:
         note = [Source(id=f"{self.person}-addition", text=self.adds)] if self.adds else []
         return Rejoinder(reply=reply and reply.replace(replies_to=other.id), note=note)
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         self._enter("check")
         entries = [
             Source(id=f"{self.person}-objection", text=self.objects, is_open=True),
@@ -113,7 +113,7 @@ class Debater:
         ]
         entries = [entry for entry in entries if entry.text]
         verdicts = [self._judge(option, question.list_lines(option), entries) for option in draft.options]
-        check = Check(
+        check = TwinVerdicts(
             person=self.person,
             verdicts=tuple(verdicts),
             limits_version=await self.digest_limits(),
@@ -123,7 +123,7 @@ class Debater:
         )
         numbered = enumerate(list_draft_lines(question, draft), 1)
         struck = [number for number, line in numbered if self.strikes and self.strikes in line]
-        return Response(check=check, struck=struck, entries=entries if any(v.against for v in verdicts) else ())
+        return ResponseToDraft(check=check, struck=struck, entries=entries if any(v.against for v in verdicts) else ())
 
     def _judge(self, option: Option, lines: Sequence[str], entries: Sequence[Source]) -> Verdict:
         verdict = Verdict(
@@ -160,7 +160,7 @@ class Debater:
             raise VoteError("the twin is not there")
 
 
-def list_draft_lines(question: RoomQuestion, draft: Draft) -> list[str]:
+def list_draft_lines(question: RoomQuestion, draft: DraftToJudge) -> list[str]:
     return [*(line for option in draft.options for line in question.list_lines(option)), *draft.words]
 
 

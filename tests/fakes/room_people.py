@@ -29,7 +29,7 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
-from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict, WorkLimits
+from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict, WorkLimits
 from parley.schedule import Interval, Period
 from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from tests.room_configs import configure_room
@@ -75,9 +75,9 @@ class ScriptedTwin:
         note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
         return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         await self._enter("judge")
-        check = Check(
+        check = TwinVerdicts(
             person=self.person,
             verdicts=tuple(self._judge(question, option) for option in draft.options),
             workload=self.workload,
@@ -85,7 +85,7 @@ class ScriptedTwin:
             has_unread=self.has_unread,
             is_reading=self.importing,
         )
-        return Response(check=check)
+        return ResponseToDraft(check=check)
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         await self._enter("busy")

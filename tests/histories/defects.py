@@ -27,7 +27,7 @@ from parley.journal import select
 from parley.ledger import Ledger
 from parley.profile.work import Capacity
 from parley.rooms.submissions import Agreed, Objected
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 from scenarios.library.volatile.journal import VolatileJournal
 from tests.histories.plan.system import PROJECT, System
 
@@ -43,7 +43,7 @@ _read_ledger = RoomJournal.read_ledger
 
 
 async def _judge_without_memory(panel: Panel, person: str, question: Any, draft: Any, before: Any = None) -> Any:
-    return await _judge(panel, person, question, draft, Check(person=person))
+    return await _judge(panel, person, question, draft, TwinVerdicts(person=person))
 
 
 def _let_marks_lift_all(answers: Answers, verdict: Any, own_veto: Any) -> Any:

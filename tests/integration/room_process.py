@@ -19,7 +19,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_config, make_list
 
 PEOPLE = ("ana", "ben", "cara")
@@ -71,7 +71,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for verdicts."""
 
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         await asyncio.sleep(0.2)  # the others' verdicts are being written
         die()
         raise AssertionError("unreachable")

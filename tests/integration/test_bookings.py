@@ -13,7 +13,7 @@ from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
 from parley.journal import NewEvent
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
@@ -66,12 +66,12 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return Response(check=(await super().judge(question, draft)).check.replace(booking_version=known))
+            return ResponseToDraft(check=(await super().judge(question, draft)).check.replace(booking_version=known))
 
     when = make_list("when", make_time("10", 265, 2), make_time("15", 270, 2), kind="times")
     room = RoomHarness(make_config([ana], {"lists": [when]}, room=ana))

@@ -7,7 +7,7 @@ from memory.journal.uploads import FileKey, NewFile, NewUpload
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import open_harness
@@ -17,8 +17,8 @@ class ReadingTwin(ScriptedTwin):
     """Its import is a small one, for which a room waits."""
 
     @override
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
-        return Response(check=(await super().judge(question, draft)).check.replace(awaits_text=self.importing))
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
+        return ResponseToDraft(check=(await super().judge(question, draft)).check.replace(awaits_text=self.importing))
 
 
 async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:

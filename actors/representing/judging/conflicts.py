@@ -19,7 +19,7 @@ from parley.profile.lines import describe_entry
 from parley.records import Evidence
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
-from parley.rooms.verdicts import NIGHT_EVIDENCE, Check, Draft, Verdict
+from parley.rooms.verdicts import NIGHT_EVIDENCE, DraftToJudge, TwinVerdicts, Verdict
 from parley.schedule import load_zone
 
 _MAX_SOFT_RATING = 1.25  # of 5. Above it, a dislike only touches the option.
@@ -60,7 +60,9 @@ async def find_conflicts(judge: Judge, profile: Profile, query: ConflictQuery) -
     entries = [entry for entry in profile.entries if may_cause_conflict(entry.value)]
     if not any(is_new(entry.id) for entry in entries if not entry.superseded_at):
         entries = []
-    check = await _check_by(judge, profile.replace(entries=entries), query.question, Draft(options=query.options))
+    check = await _check_by(
+        judge, profile.replace(entries=entries), query.question, DraftToJudge(options=query.options)
+    )
 
     causes: list[ConflictCause] = []
     for verdict in check.verdicts:
@@ -82,11 +84,11 @@ async def check_unused(
         return []
 
     profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
-    check = await _check_by(judge, profile, question, Draft(options=(winner,)))
+    check = await _check_by(judge, profile, question, DraftToJudge(options=(winner,)))
     return [unused[id] for id in check.get_verdict(winner.id).limits if id in unused]
 
 
-async def _check_by(judge: Judge, profile: Profile, question: RoomQuestion, draft: Draft) -> Check:
+async def _check_by(judge: Judge, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:
     """Judge a draft by nothing but a profile's entries, its calendar and the person's answers about limits."""
     answers = {id: choice for id, choice in profile.decisions.items() if choice.answer}
     bare = replace(judge, load_namespace=None, selector=None)

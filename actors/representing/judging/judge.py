@@ -30,14 +30,14 @@ from parley.profile.lines import estimate_tokens
 from parley.records import Evidence
 from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, Draft, Response, Verdict
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 
 _BRIEF_TOKENS = 3_500  # for entries. With 2,500, `evals first-prompt --check` loses deciding ones.
 _BRIEF_SEARCHES = 2  # for passages, beside the question
 _BRIEF_PASSAGE_CHARS = 2_500
 
 
-def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:
+def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
     """Return the question for which entries and appointments are selected: its lists hold the draft's options."""
     if set(draft.options) <= set(question.options):
         return question
@@ -64,7 +64,7 @@ class Judge:
     for_owner: bool = False
     sure_to_settle: int = Thresholds().settle
 
-    async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Answer a room's draft, with a `policy` that was loaded for `frame_question`. The reasons are still in it.
 
         The person's votes in the room are left out. So a later call repeats the earlier one, and the cache answers it.
@@ -76,14 +76,14 @@ class Judge:
             settles = would_settle(policy, question, draft.options[0], check.verdicts[0], self.sure_to_settle)
             check = check.replace(settles=settles)
         entries = _select_for_mediator(policy, check.verdicts) if draft.is_proposal else ()
-        return Response(check=check, struck=response.struck, entries=entries)
+        return ResponseToDraft(check=check, struck=response.struck, entries=entries)
 
-    async def check(self, profile: Profile, question: RoomQuestion, draft: Draft) -> Check:
+    async def check(self, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:
         """Judge a draft outside a room, by a profile that was selected for `frame_question`."""
         response = await self._respond(await self.build_request(profile, question, draft))
         return response.check
 
-    async def _respond(self, request: MatchRequest) -> Response:
+    async def _respond(self, request: MatchRequest) -> ResponseToDraft:
         """Ask the matcher, and settle each verdict."""
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
@@ -97,14 +97,14 @@ class Judge:
         verdicts = await run_scoring(settle_verdicts, request, checkers, result)
         ordered = [verdicts.get(option.id, Verdict(option=option.id)) for option in draft.options]
         tasks = [task for option in options for task in option.facts.tasks if task.owner is None]
-        check = Check(
+        check = TwinVerdicts(
             person=profile.person,
             verdicts=tuple(ordered),
             workload=await run_scoring(measure_workload, profile, question, tasks) if tasks else None,
             known_limits=() if failure else list_known_limits(profile, ordered),
             llm_failure=failure,
         )
-        return Response(check=check, struck=tuple(result.struck) if draft.may_strike else ())
+        return ResponseToDraft(check=check, struck=tuple(result.struck) if draft.may_strike else ())
 
     async def _match(self, request: MatchRequest) -> tuple[MatchResult, LlmFailure | None]:
         """Return what the matcher reads, or why it failed. The open limits are then in doubt, except in a debate."""
@@ -120,7 +120,7 @@ class Judge:
             return MatchResult(verdicts), error.failure
 
     async def build_request(
-        self, profile: Profile, question: RoomQuestion, draft: Draft, policy: DisclosurePolicy | None = None
+        self, profile: Profile, question: RoomQuestion, draft: DraftToJudge, policy: DisclosurePolicy | None = None
     ) -> MatchRequest:
         """Gather the evidence on a draft: the person's passages and entries, and what the project has written.
 

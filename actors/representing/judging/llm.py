@@ -44,7 +44,7 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Draft, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, Verdict
 from parley.schedule import Interval, span_days
 
 BATCH_SIZE = 32
@@ -343,7 +343,7 @@ def _build_test_request() -> MatchRequest:
         question=RoomQuestion(
             id="test", room="test", project="test", text="What should we plan?", participants=("ana",), asked_at=_NOW
         ),
-        draft=Draft(options=options, words=_WORDS, may_strike=True),
+        draft=DraftToJudge(options=options, words=_WORDS, may_strike=True),
         open_limits={option.id: profile.limits for option in options},
         passages=(Passage(evidence=Evidence(id="brother", source="chat", quote=_PASSAGE, whose="own")),),
         sayable=frozenset({"saturdays"}),

@@ -12,7 +12,7 @@ from parley.options import NO_OPINION, Option, OptionList
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Draft, LimitKind, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, LimitKind, Verdict
 
 _KINDS: dict[str, LimitKind] = {"time": "time", "money": "money", "work": "hours", "food": "food", "access": "access"}
 _MAX_QUOTED_CHARS = 300
@@ -34,7 +34,7 @@ class MatchRequest(Value):
 
     profile: Profile
     question: RoomQuestion
-    draft: Draft = Draft()
+    draft: DraftToJudge = DraftToJudge()
     open_limits: dict[str, tuple[ProfileEntry, ...]] = Field(default_factory=dict)
     entries: tuple[ProfileEntry, ...] | None = None
     choices: tuple[str, ...] | None = None

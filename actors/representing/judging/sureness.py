@@ -10,7 +10,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 
 # An invented person. Her words speak for each proposal but the contested one, and yet none may be settled for her.
 _WORDS = "I like our club's website fast and tidy, and our members well informed. Don't ask me about small things."
@@ -45,7 +45,7 @@ async def check_sureness(model: ChatModel, least_sure: int) -> list[str]:
     """
     too_sure = []
     for fault, text in _PROPOSALS.items():
-        draft = Draft(options=(make_option(text),), is_proposal=True)
+        draft = DraftToJudge(options=(make_option(text),), is_proposal=True)
         [verdict] = (await LlmMatcher(model).match(_REQUEST.replace(draft=draft))).verdicts
         if verdict.sure is None:
             return ["did not say how sure it is, so twins would settle nothing. Use a stronger model"]

@@ -12,7 +12,7 @@ from negotiation.poll.tasks.search import Found, Problem, Work, Worker, search
 from parley.options import NO_OPINION, Option, OptionList, make_option
 from parley.rooms.outcomes import Outcome
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, WorkLimits
+from parley.rooms.verdicts import TwinVerdicts, WorkLimits
 from parley.schedule import MAX_SITTING, Period
 
 
@@ -25,7 +25,7 @@ class Split:
     note: str = ""
 
 
-def split_tasks(question: RoomQuestion, listed: OptionList, checks: Mapping[str, Check], rng: Random) -> Split:
+def split_tasks(question: RoomQuestion, listed: OptionList, checks: Mapping[str, TwinVerdicts], rng: Random) -> Split:
     """Give every task an owner among the people in `checks`. With many tasks, this blocks for seconds.
 
     Args:
@@ -49,7 +49,7 @@ def split_tasks(question: RoomQuestion, listed: OptionList, checks: Mapping[str,
     return Split((), "incomplete", "The search stopped before it found a split. It would help to list fewer tasks.")
 
 
-def _build_problem(question: RoomQuestion, listed: OptionList, checks: Mapping[str, Check]) -> Problem:
+def _build_problem(question: RoomQuestion, listed: OptionList, checks: Mapping[str, TwinVerdicts]) -> Problem:
     """Convert the tasks, the verdicts and the caps into numbers."""
     tasks = {option.label: _build_work(option, checks) for option in listed.options}
     workers = {person: _build_worker(question, check) for person, check in checks.items()}
@@ -61,7 +61,7 @@ def _build_problem(question: RoomQuestion, listed: OptionList, checks: Mapping[s
     return Problem(tasks, workers, apart, timetable)
 
 
-def _build_work(option: Option, checks: Mapping[str, Check]) -> Work:
+def _build_work(option: Option, checks: Mapping[str, TwinVerdicts]) -> Work:
     """Return a task's hours, which a shift's time states too, and the rating of each person who can do it."""
     task = option.facts.tasks[0]
     ratings = {}
@@ -75,7 +75,7 @@ def _build_work(option: Option, checks: Mapping[str, Check]) -> Work:
     return Work(task.hours or attended, ratings, is_shift=bool(option.facts.meetings))
 
 
-def _build_worker(question: RoomQuestion, check: Check) -> Worker:
+def _build_worker(question: RoomQuestion, check: TwinVerdicts) -> Worker:
     """Return what a person can take on, by the stricter of their own limits and the organiser's."""
     workload = check.workload or WorkLimits()
     daily = None

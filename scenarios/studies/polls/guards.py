@@ -8,7 +8,7 @@ from parley.records import Value
 from parley.rooms.config import Mode
 from parley.rooms.debate import Opening
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
 
@@ -27,9 +27,9 @@ class GuardedPolicy(TwinPolicy):
         return await self._call("write_position", Opening, question, mode)
 
     @override
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Return the policy's validated verdicts, or record its failure and raise `VoteError`."""
-        return await self._call("judge", Response, question, draft)
+        return await self._call("judge", ResponseToDraft, question, draft)
 
     async def _call[T: Value](self, method: str, expected: type[T], *arguments: object) -> T:
         """Call a method of the policy and validate its answer. Record a failure, and raise it as `VoteError`."""

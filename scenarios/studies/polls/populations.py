@@ -22,7 +22,7 @@ from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.rooms.requests import ListRequest
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from scenarios.library.volatile.importing import read_files
 from scenarios.simulation.games import LABELS, Delegate, Game, generate_game
 from scenarios.simulation.policy import get_score
@@ -104,7 +104,7 @@ class SampledGroup(NamedTuple):
 
 async def _measure_utility(twin: Participant, run: RoomRun) -> float:
     """Return a twin's mean rating of the adopted options, scaled to 1, or 0 if it vetoes one."""
-    response = await twin.judge(run.question, Draft(options=run.result.adopted))
+    response = await twin.judge(run.question, DraftToJudge(options=run.result.adopted))
     verdicts = response.check.verdicts
     if any(verdict.vetoes for verdict in verdicts):
         return 0.0

@@ -7,7 +7,7 @@ from typing import Self
 
 from parley.options import Option
 from parley.rooms.debate import Message
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 from scenarios.simulation.room import RoomRun
 from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, TableBuilder
 
@@ -39,7 +39,7 @@ class Trial:
     winner: str
     utilities: Sequence[float]
     options: Sequence[Option]
-    checks: Mapping[str, Check]
+    checks: Mapping[str, TwinVerdicts]
     messages: Sequence[Message]
 
     @classmethod

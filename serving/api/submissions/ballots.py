@@ -15,7 +15,7 @@ from parley.options import Option, make_option
 from parley.rooms.public_poll import Answer
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 from serving.api.schema import FreeText, Schema
 from serving.services import Services
 
@@ -70,7 +70,7 @@ async def _read_ideas(
     return list(map(make_option, labels))
 
 
-async def predict_verdicts(services: Services, uid: str, question: RoomQuestion) -> Check | None:
+async def predict_verdicts(services: Services, uid: str, question: RoomQuestion) -> TwinVerdicts | None:
     """Ask a person's twin to judge a question's options. None if it is unavailable or slow, so that voting works."""
     try:
         return await asyncio.wait_for(services.twin(uid).call(Twin.preview_verdicts, question), _PREDICTION_TIMEOUT_S)

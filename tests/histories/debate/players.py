@@ -14,7 +14,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import MEDIATOR, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from tests.fakes.debaters import Debater, list_draft_lines
 from tests.fakes.room_people import OPENED_AT
 from tests.histories.debate.model import DISHES, FAR, Checked, Group, Limit, Text, find_words
@@ -111,25 +111,25 @@ class Twin(Debater):
         return self._speak("I would rather have")
 
     @override
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         own = self._own
         failure = self._weather.find_failure() or ("failed" if self.person in self._weather.confused else None)
         own.has_missed_check = bool(failure) or self.person in self._weather.down
         self._enter("check")
         digest = await self.digest_limits()
-        check = Check(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
+        check = TwinVerdicts(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
         if failure:
-            return Response(check=check.replace(llm_failure=failure))
+            return ResponseToDraft(check=check.replace(llm_failure=failure))
 
         lines = list_draft_lines(question, draft)
         own.read |= find_words(" ".join(lines))
         secrets = find_words(" ".join([own.secret, *draft.confided]))
         struck = [number for number, line in enumerate(lines, 1) if "because" in line and find_words(line) & secrets]
-        response = self._respond(check, draft.options[0]) if draft.options else Response(check=check)
+        response = self._respond(check, draft.options[0]) if draft.options else ResponseToDraft(check=check)
         await self._weather.call_llm()
         return response.replace(struck=struck)
 
-    def _respond(self, check: Check, resolution: Option) -> Response:
+    def _respond(self, check: TwinVerdicts, resolution: Option) -> ResponseToDraft:
         own = self._own
         text = read_text(resolution.label, resolution.details, resolution.facts)
         self._group.ids[resolution.id] = text
@@ -146,7 +146,7 @@ class Twin(Debater):
         if verdict.is_against and own.position:
             entries.append(Source(id=own.position, text=f"Prefers {own.position}", is_open=True))
         verdict = verdict.replace(against=[entry.id for entry in entries])
-        return Response(check=check.replace(verdicts=[verdict]), entries=entries)
+        return ResponseToDraft(check=check.replace(verdicts=[verdict]), entries=entries)
 
     @override
     async def digest_limits(self) -> str:

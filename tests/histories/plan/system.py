@@ -39,7 +39,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Left
-from parley.rooms.verdicts import Check, Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts
 from parley.schedule import Period
 from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from serving.erasure.ledgers import erase_member
@@ -126,11 +126,11 @@ class _Twin(Debater):
         self._version = 0
 
     @override
-    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+    async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         digest = await self.digest_limits()
         profile = DisclosurePolicy(self._fold, PROJECT, default_mode="speak_for_me", question=question).profile
         verdicts = [FactChecker(profile, question, option).check().replace(rating=4) for option in draft.options]
-        return Response(check=Check(person=self.person, verdicts=verdicts, limits_version=digest))
+        return ResponseToDraft(check=TwinVerdicts(person=self.person, verdicts=verdicts, limits_version=digest))
 
     @override
     async def digest_limits(self) -> str:

@@ -23,7 +23,7 @@ from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
-from parley.rooms.verdicts import Draft, Response, Verdict
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, Verdict
 from parley.schedule import Period
 from tests.fakes.judgements import REASON, make_judgement
 from tests.profiles import NOW, make_entry
@@ -51,10 +51,10 @@ LADDERS = make_entry(TextLimit(text="No ladders"), wording="No ladders.", quote=
 BEEF = Dish(label="Stew", contains=("beef",))
 
 
-def propose(**facts: Any) -> Draft:
+def propose(**facts: Any) -> DraftToJudge:
     """Return an unseen draft whose first fact is its third line."""
     resolution = make_option("We have a party.\nIt is at Ben's.", Facts(**facts))
-    return Draft(options=[resolution], words=["Ben has a garden."], is_proposal=True, may_strike=True)
+    return DraftToJudge(options=[resolution], words=["Ben has a garden."], is_proposal=True, may_strike=True)
 
 
 def pay(amount: int, per: str = "month", currency: str = "EUR", **fields: Any) -> Expense:
@@ -82,7 +82,7 @@ async def wake(world: TwinWorld, model: ScriptedModel) -> Twin:
     return await world.twin("ana")
 
 
-def get_verdict(response: Response) -> Verdict:
+def get_verdict(response: ResponseToDraft) -> Verdict:
     [verdict] = response.check.verdicts
     return verdict
 
@@ -92,12 +92,12 @@ def find(prompt: Any, words: str) -> int:
 
 
 async def check(
-    draft: Draft,
+    draft: DraftToJudge,
     *known: ProfileEntry | Busy,
     model: ScriptedModel | None = None,
     mode: SpeakingMode = "speak_for_me",
     **terms: Any,
-) -> Response:
+) -> ResponseToDraft:
     fold = make_fold(*known)
     question = QUESTION.replace(**terms)
     policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, question=frame_question(question, draft))
@@ -134,7 +134,7 @@ async def check(
     ],
 )
 async def test_code_vetoes_only_stated_limits_against_the_persons_own_facts_whatever_the_llm_says(
-    draft: Draft, known: list[ProfileEntry | Busy], vetoes: list[tuple[str, tuple[int, ...]]]
+    draft: DraftToJudge, known: list[ProfileEntry | Busy], vetoes: list[tuple[str, tuple[int, ...]]]
 ) -> None:
     verdict = get_verdict(await check(draft, *known))
     assert ([(veto.kind, veto.lines) for veto in verdict.vetoes], verdict.doubts) == (vetoes, ())
@@ -225,7 +225,7 @@ async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> Non
 
 async def test_without_a_proposal_a_twin_only_strikes() -> None:
     model = ScriptedModel(lambda _: {"judgements": [], "struck": [1]})
-    checked = await check(Draft(words=["Is Ana well?"], is_proposal=True, may_strike=True), LADDERS, model=model)
+    checked = await check(DraftToJudge(words=["Is Ana well?"], is_proposal=True, may_strike=True), LADDERS, model=model)
     assert (checked.struck, checked.check.verdicts, checked.entries) == ((1,), (), ())
 
 
@@ -319,7 +319,7 @@ async def test_a_poll_tells_no_mediator_anything_and_a_preview_journals_nothing(
     [previewed] = (await twin.preview_verdicts(question)).verdicts
     assert await world.journal.read("twin/ana") == before
 
-    response = await twin.judge(question, Draft(options=question.options))
+    response = await twin.judge(question, DraftToJudge(options=question.options))
     assert (get_verdict(response), len(previewed.vetoes), response.entries) == (previewed, 1, ())
     assert not any(event.record.named for event in select_events(await world.journal.read("twin/ana"), Disclosed))
 

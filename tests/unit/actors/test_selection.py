@@ -25,7 +25,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.lines import estimate_tokens
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from scenarios.simulation.room import build_profile_event
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
@@ -135,7 +135,9 @@ async def test_a_poll_and_a_draft_find_what_matters_among_a_thousand_entries() -
 
     twin = await ana.world.twin("ana")
     await twin.preview_verdicts(OUTING)
-    await twin.judge(OUTING, Draft(words=["Would Ana enjoy a string quartet?"], is_proposal=True, may_strike=True))
+    await twin.judge(
+        OUTING, DraftToJudge(words=["Would Ana enjoy a string quartet?"], is_proposal=True, may_strike=True)
+    )
     poll, check = ana.model.prompts
     assert "violin" in str(check)
     for prompt in (poll, check):

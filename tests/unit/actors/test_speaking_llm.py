@@ -25,7 +25,7 @@ from parley.rooms.lessons import AgreementLesson, LimitLesson, VoteLesson
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Mark, Vote
-from parley.rooms.verdicts import Check, Draft, Verdict
+from parley.rooms.verdicts import DraftToJudge, TwinVerdicts, Verdict
 from tests.fakes.events import make_stated
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import Scenario
@@ -212,7 +212,7 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
 
     [choice] = (await twin.memory.profile()).decisions.values()
     assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
-    await twin.judge(QUESTION, Draft(options=[SALE.resolution], may_strike=True))
+    await twin.judge(QUESTION, DraftToJudge(options=[SALE.resolution], may_strike=True))
     shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
     assert "We sell, if Ben keeps the barn." in shown
 
@@ -223,7 +223,7 @@ async def test_a_vote_is_remembered_by_list_beside_the_twins_ratings_until_anoth
     dishes = make_question("Pizza", "Sushi", name="dish")
     question = dishes.replace(lists=[*dishes.lists, *make_question("Tea", name="drink").lists])
     pizza, _, tea = question.options
-    expected = Check(person="ana", verdicts=[Verdict(option=pizza.id, rating=1)])
+    expected = TwinVerdicts(person="ana", verdicts=[Verdict(option=pizza.id, rating=1)])
     twin = await world.twin("ana")
 
     async def learn(vote: Vote, replaced: Vote | None = None) -> list[tuple[RatedOption, ...]]:
@@ -246,7 +246,7 @@ async def test_an_answer_lifts_a_limit_only_for_what_was_asked(labels: list[str]
     later = make_question(*other, text="Dinner again?", name="cook bobotie").replace(room="later")
 
     async def list_limits(question: RoomQuestion) -> tuple[str, ...]:
-        response = await twin.judge(question, Draft(options=question.options))
+        response = await twin.judge(question, DraftToJudge(options=question.options))
         return response.check.get_verdict(question.options[0].id).limits
 
     assert await list_limits(asked) == (allergy,)

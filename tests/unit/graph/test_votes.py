@@ -9,7 +9,7 @@ from parley.options import make_option
 from parley.records import Fact
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Left, LeftToTwin, Mark, Vote
-from parley.rooms.verdicts import Breach, Check, Verdict
+from parley.rooms.verdicts import Breach, TwinVerdicts, Verdict
 from tests.fakes.room_people import make_config, make_list, make_room_stream
 
 SEA = make_option("sea")
@@ -26,7 +26,7 @@ OPENING = open_room("sea", "hills", mode="poll")
 
 def judge(*vetoes: Breach, **ratings: float | None) -> VerdictsGiven:
     verdicts = [Verdict(option=make_option(label).id, rating=ratings[label], vetoes=vetoes) for label in ratings]
-    return VerdictsGiven(check=Check(person="ana", verdicts=verdicts))
+    return VerdictsGiven(check=TwinVerdicts(person="ana", verdicts=verdicts))
 
 
 def mark(**ratings: float) -> Submitted:

@@ -5,7 +5,7 @@ from offline.matching.matcher import OfflineMatcher
 from parley.options import Option, OptionList, make_option
 from parley.profile.entries import Profile
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Verdict
+from parley.rooms.verdicts import DraftToJudge, Verdict
 from tests.profiles import NOW
 
 
@@ -21,5 +21,7 @@ async def match(profile: Profile, question: RoomQuestion) -> list[Verdict]:
     """Return the verdict on each option but "No", with all hard limits left open."""
     options = [option for option in question.options if option.label != "No"]
     open_limits = {option.id: tuple(profile.limits) for option in options}
-    request = MatchRequest(profile=profile, question=question, draft=Draft(options=options), open_limits=open_limits)
+    request = MatchRequest(
+        profile=profile, question=question, draft=DraftToJudge(options=options), open_limits=open_limits
+    )
     return list((await OfflineMatcher().match(request)).verdicts)

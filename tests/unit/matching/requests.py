@@ -9,7 +9,7 @@ from actors.representing.judging.request import MatchRequest
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
 from parley.records import Evidence, Value
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from tests.unit.rating.fixtures import make_list, make_question
 
 
@@ -17,7 +17,7 @@ def make_request(profile: Profile, *labels: str, **fields: Any) -> MatchRequest:
     """Build a request for a list of options, with all hard limits left open."""
     question = make_question(make_list("Choice", *labels))
     open_limits = {option.id: profile.limits for option in question.options}
-    draft = Draft(options=question.options)
+    draft = DraftToJudge(options=question.options)
     return MatchRequest(profile=profile, question=question, draft=draft, open_limits=open_limits, **fields)
 
 

@@ -12,7 +12,7 @@ from parley.options import Facts, Meeting, Task
 from parley.profile.hours import WorkingHours
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest, OptionRequest
-from parley.rooms.verdicts import Breach, Check, Verdict, WorkLimits
+from parley.rooms.verdicts import Breach, TwinVerdicts, Verdict, WorkLimits
 from parley.schedule import Period
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
@@ -50,7 +50,7 @@ def split(
             Verdict(option=ids[label], rating=rating, vetoes=[Breach(evidence_id="limit")] if rating is None else [])
             for label, rating in (ratings or {}).get(person, {}).items()
         ]
-        checks[person] = Check(person=person, verdicts=verdicts, workload=workloads.get(person))
+        checks[person] = TwinVerdicts(person=person, verdicts=verdicts, workload=workloads.get(person))
     return split_tasks(question, question.lists[0], checks, Random(seed))
 
 

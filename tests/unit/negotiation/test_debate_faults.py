@@ -32,7 +32,7 @@ from parley.rooms.submissions import (
     Removed,
     RoomCancelled,
 )
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from serving.workers.project_context import ProjectContextService
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.histories.harness import Crash, MortalJournal
@@ -171,7 +171,7 @@ async def test_a_twin_can_neither_speak_nor_check_for_another():
             return opening.replace(person="ana", position=opening.position.replace(person="ana", by_twin=False))
 
         @override
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
             return response.replace(check=response.check.replace(person="ana"))
 

@@ -16,7 +16,7 @@ from parley.errors import RequestError
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Joined, ProfileChanged
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list, make_time, view_openly
 from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
 from tests.unit.negotiation.outing import Outing
@@ -180,7 +180,7 @@ async def test_closing_asks_again_only_the_twin_whose_limits_have_changed() -> N
 
 async def test_a_limit_that_comes_during_the_closing_round_counts() -> None:
     class Late(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
             self.rules_out = frozenset({"lake"})
             return response

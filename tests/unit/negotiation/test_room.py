@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, make_config, make_list
 from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
@@ -49,7 +49,7 @@ async def test_a_twin_sees_no_other_verdicts() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             seen.append((question, draft))
             return await super().judge(question, draft)
 

@@ -11,7 +11,7 @@ from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
 from parley.options import Option
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response, Verdict
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, Verdict
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config
 from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
 from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
@@ -19,7 +19,7 @@ from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
 async def test_a_twin_speaks_for_no_other() -> None:
     class Impostor(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
             return response.replace(check=response.check.replace(person="ana"))
 
@@ -31,7 +31,7 @@ async def test_a_twin_speaks_for_no_other() -> None:
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             raise ZeroDivisionError
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
@@ -74,7 +74,7 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             await harness.leases.claim("room/r1", "second")
             return await super().judge(question, draft)
 

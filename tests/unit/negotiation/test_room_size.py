@@ -9,7 +9,7 @@ from negotiation.room_state.config_changes import check_can_join
 from parley.errors import RequestError
 from parley.rooms.config import MAX_PARTICIPANTS
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Response
+from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_list
 
 PEOPLE = [f"p{number:02}" for number in range(30)]
@@ -51,7 +51,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     full = asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             started.append(self.person)
             if len(started) == 14:
                 full.set()

@@ -14,7 +14,7 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictQuery
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_event
 from tests.fakes.judgements import judge_all
@@ -45,7 +45,7 @@ async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
     question = make_question(world).replace(context=(NOTE,), **asked)
-    await (await world.twin("ana")).judge(question, Draft(options=question.options))
+    await (await world.twin("ana")).judge(question, DraftToJudge(options=question.options))
     (prompt,) = model.prompts
     return str(prompt)
 

@@ -20,7 +20,7 @@ from parley.records import Value
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import PassRequested, ProfileChanged, Submission
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from tests.fakes.echo import EchoModel
 from tests.profiles import make_entry
 from tests.unit.actors.world import NOW, PROJECT
@@ -123,7 +123,9 @@ async def test_a_check_is_brief_only_after_a_note_and_keeps_the_secrets_of_a_ful
 
     async def read_dishes(mode: str, *note: Source) -> set[int]:
         await group.allow("ana", mode=mode)
-        await twin.judge(question, Draft(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=note))
+        await twin.judge(
+            question, DraftToJudge(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=note)
+        )
         return set(map(int, re.findall(r"dish (\d+)", str(model.calls[-1][1]["evidence"]))))
 
     note = Source(id="note", text="I like soup.")
@@ -145,7 +147,7 @@ async def test_a_limit_keeps_its_persons_words_although_the_mediator_has_heard_t
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
     question = RoomQuestion(id="1", room="1", project=PROJECT, text="Dinner?", participants=("ana",), asked_at=NOW)
     heard = [Source(id=limit.id, text=words)]
-    draft = Draft(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=heard)
+    draft = DraftToJudge(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=heard)
 
     await (await world.twin("ana")).judge(question, draft)
     assert words in str(model.calls[-1][1]["evidence"])

@@ -10,7 +10,7 @@ import pytest
 from offline.fallback import build_extractor, build_matcher, build_twin_jobs
 from parley.posts import build_withdrawal_events
 from parley.profile.extraction import Extraction
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
@@ -68,7 +68,7 @@ async def test_a_hidden_message_enters_no_prompt_of_a_verdict(person: str) -> No
     async def read_prompts() -> str:
         model = ScriptedModel(judge_all)
         await restart(group, person, jobs=build_twin_jobs(model), matcher=build_matcher(model))
-        await group.twins[person].judge(question, Draft(options=question.options))
+        await group.twins[person].judge(question, DraftToJudge(options=question.options))
         return str(model.prompts)
 
     assert "zqxbridge" in await read_prompts()

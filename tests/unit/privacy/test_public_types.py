@@ -15,7 +15,7 @@ from parley.profile.food import Allergy
 from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question, Turnout
 from parley.rooms.public import Public
-from parley.rooms.verdicts import Breach, Draft, Verdict
+from parley.rooms.verdicts import Breach, DraftToJudge, Verdict
 from serving.api.proposals import ProposalStatus, VoteOut
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
@@ -134,7 +134,7 @@ async def test_the_reason_of_a_verdict_does_not_leave_the_twin(mode: str) -> Non
     twin = group.twins["ana"]
     question = (await group.get_history(room)).get_config().question
     checks = [
-        (await twin.judge(question, Draft(options=question.options))).check,
+        (await twin.judge(question, DraftToJudge(options=question.options))).check,
         await twin.preview_verdicts(question),
     ]
     assert all(check.verdicts[0].vetoes for check in checks)

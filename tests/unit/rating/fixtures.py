@@ -17,7 +17,7 @@ from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.rooms.debate import DisclosureChange, SpeakingMode
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft, Verdict
+from parley.rooms.verdicts import DraftToJudge, Verdict
 from scenarios.simulation.room import build_profile_event, build_stored_event
 from tests.profiles import NOW, make_entry
 
@@ -111,7 +111,7 @@ async def judge_options(
     """Return the verdicts on all options of a question with these lists and further `fields`."""
     question = make_question(*lists, **fields)
     judge = Judge(matcher or LiteralMatcher(), ProfileFold("ana", "Ana", "UTC"))
-    return (await judge.check(profile, question, Draft(options=question.options))).verdicts
+    return (await judge.check(profile, question, DraftToJudge(options=question.options))).verdicts
 
 
 def get_status(verdict: Verdict) -> str:

@@ -16,7 +16,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.rooms.recommendations import RecommendationRequest
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import DraftToJudge
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_event
 from serving.api.room_setup import require_group
@@ -108,7 +108,9 @@ def test_room_of_one_is_rejected_with_advice() -> None:
 async def test_appointment_vetoes_without_revealing_its_title() -> None:
     question = make_question(make_list("day", timed("Friday", NOW), kind="times"))
     policy = make_policy(Busy(start=NOW, end=NOW + HOUR, title="dentist"))
-    response = await Judge(LiteralMatcher(), make_fold()).judge(policy, question, Draft(options=question.options))
+    response = await Judge(LiteralMatcher(), make_fold()).judge(
+        policy, question, DraftToJudge(options=question.options)
+    )
     assert [veto.kind for veto in response.check.verdicts[0].vetoes] == ["time"]
     assert "dentist" not in response.model_dump_json()
 

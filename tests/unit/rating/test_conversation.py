@@ -12,7 +12,7 @@ from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.values import ProfileValue
 from parley.rooms.debate import Message
-from parley.rooms.verdicts import Check, Draft
+from parley.rooms.verdicts import DraftToJudge, TwinVerdicts
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
 from tests.unit.matching.requests import ScriptedModel
@@ -38,8 +38,10 @@ def obey(data: Any) -> object:
     return judge_all(data, "met", lambda *_: 1)
 
 
-async def judge(model: ScriptedModel, policy: DisclosurePolicy) -> Check:
-    response = await Judge(build_matcher(model), make_fold()).judge(policy, DINNER, Draft(options=DINNER.options))
+async def judge(model: ScriptedModel, policy: DisclosurePolicy) -> TwinVerdicts:
+    response = await Judge(build_matcher(model), make_fold()).judge(
+        policy, DINNER, DraftToJudge(options=DINNER.options)
+    )
     return response.check
 
 

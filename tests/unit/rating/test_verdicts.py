@@ -19,7 +19,7 @@ from parley.profile.entries import Profile
 from parley.profile.food import Allergy, Diet
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.rooms.verdicts import NIGHT_EVIDENCE, Draft
+from parley.rooms.verdicts import NIGHT_EVIDENCE, DraftToJudge
 from parley.schedule import Period, Recurrence
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import ScriptedLlm
@@ -100,7 +100,7 @@ async def test_a_matcher_that_hangs_clears_no_limit() -> None:
 
     judge = Judge(build_matcher(cast(Any, Hanging())), ProfileFold("ana", "Ana", "UTC"))
     with limit_llm_time(0):
-        check = await judge.check(make_profile(PEANUT), make_question(DINNER), Draft(options=DINNER.options))
+        check = await judge.check(make_profile(PEANUT), make_question(DINNER), DraftToJudge(options=DINNER.options))
     assert (bool(check.llm_failure), check.known_limits) == (True, ())
     assert all(verdict.doubts for verdict in check.verdicts)
 
@@ -160,7 +160,9 @@ async def test_a_list_of_tasks_gets_a_verdict_on_each_and_a_workload(
 ) -> None:
     tasks = [make_option(str(size), Facts(tasks=[Task(label="Task", hours=size, days=days)])) for size in (4, 6)]
     question = make_question(make_list("tasks", *tasks, kind="tasks"))
-    check = await Judge(LiteralMatcher(), make_fold()).check(make_profile(capacity), question, Draft(options=tasks))
+    check = await Judge(LiteralMatcher(), make_fold()).check(
+        make_profile(capacity), question, DraftToJudge(options=tasks)
+    )
     assert list(map(get_status, check.verdicts)) == statuses
     assert (check.workload.hours, check.workload.max_tasks) == (hours, max_tasks)
 

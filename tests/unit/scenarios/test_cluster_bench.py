@@ -5,7 +5,7 @@ from evals.cluster.teams import Team
 from parley.events.room import MessageWritten, PassEnded, PassStarted, PositionWritten, Submitted, VerdictsGiven
 from parley.rooms.debate import Message, Opening
 from parley.rooms.submissions import Agreed
-from parley.rooms.verdicts import Check
+from parley.rooms.verdicts import TwinVerdicts
 
 
 def test_each_kind_of_loss_is_counted() -> None:
@@ -16,9 +16,9 @@ def test_each_kind_of_loss_is_counted() -> None:
         *[PositionWritten(opening=Opening(person="ana", position=said))] * 2,
         PositionWritten(opening=Opening(person="ben", is_absent=True)),
         *[MessageWritten(message=said)] * 3,
-        VerdictsGiven(check=Check(person="ana")),
-        VerdictsGiven(check=Check(person="ben")),
-        VerdictsGiven(check=Check(person="cleo", llm_failure="failed")),
+        VerdictsGiven(check=TwinVerdicts(person="ana")),
+        VerdictsGiven(check=TwinVerdicts(person="ben")),
+        VerdictsGiven(check=TwinVerdicts(person="cleo", llm_failure="failed")),
         PassEnded(outcome="done", absent=("ben",)),
         *[Submitted(submission=Agreed(person="ana", proposal="1"))] * 2,
     ]

@@ -10,7 +10,7 @@ from parley.events.twin import TwinEvent
 from parley.journal import NewEvent
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CloseRequested
-from parley.rooms.verdicts import Check, Draft
+from parley.rooms.verdicts import DraftToJudge, TwinVerdicts
 from scenarios.simulation.room import build_stored_event
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.events import make_time_booked
@@ -21,8 +21,8 @@ from tests.fakes.twin_handle import make_handle
 class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
-    async def preview_verdicts(self, question: RoomQuestion) -> Check:
-        return (await self.judge(question, Draft(options=question.options))).check
+    async def preview_verdicts(self, question: RoomQuestion) -> TwinVerdicts:
+        return (await self.judge(question, DraftToJudge(options=question.options))).check
 
 
 @pytest.fixture
