@@ -1,0 +1,1 @@
+"""Test Parley's plug-ins, and programs that use it, without a real LLM."""
