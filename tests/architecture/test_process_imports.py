@@ -17,7 +17,6 @@ ON_FIRST_USE = {
     "boto3",
     "highspy",
     "mcp",
-    "offline",
     "openai",
     "ray",
     "scipy",
@@ -39,12 +38,18 @@ PROCESSES = {
 """For each process, the modules that it starts from, and those that it must not load with them."""
 
 
+def list_stand_ins(modules: list[str]) -> list[str]:
+    """Return the modules of offline mode, apart from the one that chooses between it and the LLM."""
+    return [name for name in modules if name.startswith("offline.") and name != "offline.fallback"]
+
+
 @pytest.mark.parametrize("process", PROCESSES)
 def test_a_process_starts_without_the_libraries_of_others(process: str) -> None:
     entry_points, unwanted = PROCESSES[process]
     code = f"import sys, {entry_points}; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=REPOSITORY, text=True).split()
     assert set(loaded) & (unwanted | STORE_CLIENTS | ON_FIRST_USE) == set()
+    assert list_stand_ins(loaded) == []
 
 
 WITH_LLM = """
@@ -65,4 +70,4 @@ def test_with_an_llm_nothing_of_offline_is_loaded() -> None:
         environment = {**os.environ, **llm.environment}
         loaded = subprocess.check_output([sys.executable, "-c", WITH_LLM], cwd=REPOSITORY, env=environment, text=True)
     assert "negotiation.debate" in loaded.split()
-    assert "offline" not in loaded.split()
+    assert list_stand_ins(loaded.split()) == []

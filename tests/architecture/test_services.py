@@ -18,7 +18,7 @@ ENTRY_POINTS = sorted(
     [
         *(SERVING / "http" / name for name in ("adapters.py", "oauth.py", "page.py", "routes.py")),
         *SERVING.glob("integrations/*.py"),
-        SERVING / "chat_workspace.py",
+        SERVING / "twins" / "chat_workspace.py",
     ]
 )
 PROTOCOL_STATE = {"settings", "stream_slots", "limiter", "receipts"}
