@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date, datetime, time, timedelta
-from typing import Literal
+from typing import Literal, assert_never
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -148,16 +148,29 @@ class Task(Value):
         return describe_recurrence(Recurrence(rrule=self.repeats)) if self.repeats else ""
 
 
+type OptionFact = Meeting | Expense | Dish | Task
+
+
 class Facts(Value):
-    """All that code knows of an option. Whatever is missing here is for the twins' LLM to judge."""
+    """The typed parts of an option, which code can check: its times, costs, dishes and tasks.
+
+    Anything else that the option's text says is judged by each twin's LLM.
+    """
 
     meetings: tuple[Meeting, ...] = ()
     costs: tuple[Expense, ...] = ()
     dishes: tuple[Dish, ...] = ()
     tasks: tuple[Task, ...] = ()
 
+    def list_all(self) -> list[OptionFact]:
+        """Return the facts of every kind, in the order of the fields. Verdicts and plans number them in this order."""
+        return [fact for _, facts in self for fact in facts]
+
     def select(self, person: str) -> "Facts":
-        """Return the facts that ask something of one person, which a task without an owner may."""
+        """Return the facts without the meetings, costs and tasks that are only for other people.
+
+        A task without an owner stays, because it may fall to this person.
+        """
         return self.replace(
             meetings=[meeting for meeting in self.meetings if person in (meeting.people or [person])],
             costs=[cost for cost in self.costs if person in (cost.people or [person])],
@@ -169,35 +182,26 @@ class Facts(Value):
         return [cost for cost in self.costs if cost.price.per in ("week", "month", "year")]
 
     def list_texts(self) -> list[str]:
-        """Return the free text with which each line of `describe` begins: a label, and for a dish its contents."""
-        labelled = (*self.meetings, *self.costs, *self.tasks)
-        return [*(fact.label for fact in labelled), *map(_describe_dish, self.dishes)]
+        """Return each fact's free text, with which its line in `describe` begins: "Flight", or "Satay (with soy)"."""
+        return [_describe_dish(fact) if isinstance(fact, Dish) else fact.label for fact in self.list_all()]
 
     def split(self) -> list["Facts"]:
-        """Return each fact on its own, in the order of `describe`."""
+        """Return one `Facts` for each single fact, in the order of `list_all`. `join_facts` is the inverse."""
         return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]
 
     def release_tasks(self, present: Collection[str]) -> "Facts":
-        """Return the facts for display, in which only those who are `present` own a task."""
+        """Return a copy for display, in which a task has no owner if that person is not among the `present` ones."""
         return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
 
     def describe(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
-        """Return one line for each fact: meetings, costs, dishes and then tasks. See `Meeting.describe_time`."""
-        lines = []
-        for meeting in self.meetings:
-            when = meeting.describe_time(zone, viewer) + _name_people(meeting.people, get_name)
-            lines.append(f"{meeting.label}: {when}")
-        for cost in self.costs:
-            amount = cost.price.description + _name_people(cost.people, get_name)
-            lines.append(f"{cost.label}: {amount}")
-        lines += map(_describe_dish, self.dishes)
-        for task in self.tasks:
-            owner = task.owner and get_name(task.owner)
-            details = [owner, task.hours and f"{task.hours:g} h", task.days and task.days.describe()]
-            details.append(task.repeats and f"and then {task.describe_rule()}")
-            described = ", ".join(str(detail) for detail in details if detail)
-            lines.append(f"{task.label}: {described}" if described else task.label)
-        return lines
+        """Return one line of text for each fact, such as "Book the hall: Ana, 2 h", in the order of `list_all`.
+
+        Args:
+            get_name: Returns the name of the person with an ID.
+            zone: The room's time zone.
+            viewer: The reader's time zone, if times are to be shown in it.
+        """
+        return [_describe_fact(fact, get_name, zone, viewer) for fact in self.list_all()]
 
 
 class Option(Value):
@@ -261,13 +265,10 @@ def make_option(text: str, facts: Facts | None = None, ends: Collection[str] = (
 
 
 def join_facts(parts: Sequence[Facts]) -> Facts:
-    """Return all of these facts together, with each meeting once."""
-    return Facts(
-        meetings=tuple(dict.fromkeys(meeting for facts in parts for meeting in facts.meetings)),
-        costs=tuple(cost for facts in parts for cost in facts.costs),
-        dishes=tuple(dish for facts in parts for dish in facts.dishes),
-        tasks=tuple(task for facts in parts for task in facts.tasks),
-    )
+    """Merge the facts of several options, of every kind. A meeting that several of them share is kept once."""
+    joined = {kind: [fact for facts in parts for fact in getattr(facts, kind)] for kind in Facts.model_fields}
+    joined["meetings"] = list(dict.fromkeys(joined["meetings"]))
+    return Facts.model_validate(joined)
 
 
 def join_options(options: Sequence[Option]) -> Option:
@@ -317,6 +318,23 @@ class OptionList(Value):
 def split_lines(text: str) -> list[str]:
     """Return the lines of a text that are not blank."""
     return [line for line in text.splitlines() if line.strip()]
+
+
+def _describe_fact(fact: OptionFact, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None) -> str:
+    match fact:
+        case Meeting():
+            return f"{fact.label}: {fact.describe_time(zone, viewer)}{_name_people(fact.people, get_name)}"
+        case Expense():
+            return f"{fact.label}: {fact.price.description}{_name_people(fact.people, get_name)}"
+        case Dish():
+            return _describe_dish(fact)
+        case Task():
+            owner = fact.owner and get_name(fact.owner)
+            details = [owner, fact.hours and f"{fact.hours:g} h", fact.days and fact.days.describe()]
+            details.append(fact.repeats and f"and then {fact.describe_rule()}")
+            described = ", ".join(str(detail) for detail in details if detail)
+            return f"{fact.label}: {described}" if described else fact.label
+    assert_never(fact)  # Nobody may agree to a fact that is not shown.
 
 
 def _describe_dish(dish: Dish) -> str:

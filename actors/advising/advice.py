@@ -20,7 +20,7 @@ from actors.knowing.twin_memory import TwinMemory
 from actors.representing.judging.judge import Judge
 from parley.context import ProjectContext
 from parley.identity import derive_id
-from parley.options import MAX_OPTIONS, Option, OptionList, make_option
+from parley.options import MAX_OPTIONS, Facts, Option, OptionList, make_option
 from parley.profile.entries import Profile
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.question import RoomQuestion
@@ -113,7 +113,7 @@ class Adviser:
 def _differ_only_in_time(options: Sequence[Option]) -> bool:
     """Return whether each option has a time of its own and no other facts, so that being free then speaks for it."""
     timed = [option.facts for option in options if option.facts.meetings]
-    starts = {facts.meetings[0].start for facts in timed if not (facts.costs or facts.dishes or facts.tasks)}
+    starts = {facts.meetings[0].start for facts in timed if facts == Facts(meetings=facts.meetings)}
     return len(starts) == len(options) > 1
 
 

@@ -78,7 +78,7 @@ class WrittenFacts(Value):
     def link_points(self, resolution: Option) -> Option:
         """Return a resolution that knows which of its points state each fact, and which are for an occasion."""
         find = partial(find_point, resolution.details)
-        stated_in = [find(fact.line) for fact in (*self.meetings, *self.costs, *self.dishes, *self.tasks)]
+        stated_in = [find(fact.line) for kind in Facts.model_fields for fact in getattr(self, kind)]
         for_occasion = sorted(set(map(find, self.only_for_the_occasion)) - {0})
         return resolution.replace(stated_in=stated_in if any(stated_in) else (), for_occasion=for_occasion)
 

@@ -43,7 +43,7 @@ class FactChecker:
         self._own = facts.select(profile.person)
         self.limits = [entry for entry in profile.limits if is_in_force(entry, option, question.asked_at)]
 
-        listed = [*facts.meetings, *facts.costs, *facts.dishes, *facts.tasks]
+        listed = facts.list_all()
         first_line = len(question.list_lines(option)) - len(listed) + 1  # The facts are its last lines.
         self._lines = {fact: line for line, fact in enumerate(listed, first_line)}
         numbered = enumerate(facts.meetings, 1)

@@ -19,10 +19,11 @@ from parley.errors import RequestError
 from parley.events.project import LedgerEvent, LineMarked, MemberLeft
 from parley.events.twin import TimeBooked
 from parley.ledger import Ledger
-from parley.options import OptionList, Task
+from parley.options import Facts, OptionList, Task, join_facts
 from parley.people import Person
 from parley.plan import LineMark, PlanLine, ProjectPlan
 from parley.profile.calendars import Booking
+from parley.records import Value
 from parley.rooms.proposals import make_resolution
 from parley.rooms.results import Result
 from tests.fakes.room_people import make_config
@@ -342,3 +343,43 @@ def test_who_can_challenge_and_until_when(club: Club) -> None:
     assert "in person" in find_obstacle(decision, "ben", None, club.now)
     assert "a week ago" in find_obstacle(decision, "cem", read_at, read_at + timedelta(days=7))
     assert "has begun" in find_obstacle(decision, "cem", None, club.now + timedelta(days=19))
+
+
+EVERY_KIND = {
+    "meetings": CONCERT,
+    "costs": {"label": "Ticket", "line": "A ticket", "amount": 12, "currency": "EUR", "per": "person"},
+    "dishes": {"label": "Satay", "line": "We eat", "contains": ["peanut"]},
+    "tasks": POSTERS,
+}
+"""One fact of each kind in `Facts`, as the mediator writes it."""
+
+
+@pytest.mark.parametrize("is_stated", [True, False], ids=["stated in a point", "only a fact"])
+def test_every_kind_of_fact_reaches_the_plan_and_is_shown(club: Club, is_stated: bool) -> None:
+    assert list(EVERY_KIND) == list(Facts.model_fields), "add a sample of the new kind"
+    points = [f"{fact['line']} …" for fact in EVERY_KIND.values()] if is_stated else ["We celebrate"]
+    club.decide(*points, **{kind: [fact] for kind, fact in EVERY_KIND.items()})
+
+    [decision] = club.plan.decisions
+    facts = join_facts([line.facts for line in decision.holding])
+    labels = [fact["label"] for fact in EVERY_KIND.values()]
+    assert [fact.label for fact in facts.list_all()] == labels
+    assert len(decision.holding) == len(EVERY_KIND) + (not is_stated)
+
+    shown = make_config(MEMBERS, {"mode": "debate"}, model="scripted").question.describe_facts(facts)
+    assert [line.split()[0].rstrip(":") for line in shown] == labels
+
+
+def test_a_new_kind_of_fact_is_joined_and_cannot_go_unshown(monkeypatch: pytest.MonkeyPatch) -> None:
+    class Place(Value):
+        label: str
+
+    class FactsWithPlaces(Facts):
+        places: tuple[Place, ...] = ()
+
+    monkeypatch.setattr("parley.options.Facts", FactsWithPlaces)
+    joined = join_facts([FactsWithPlaces(places=(Place(label=label),)) for label in ("Park", "Hall")])
+    assert joined.list_texts() == ["Park", "Hall"]
+    assert join_facts(joined.split()) == joined
+    with pytest.raises(AssertionError, match="Park"):
+        joined.describe(str, ZoneInfo("UTC"))
