@@ -11,6 +11,7 @@ from starlette.middleware import Middleware
 
 from memory.metrics import MetricsStore
 from parley.settings import Settings
+from serving.bot.runner import run_bot
 from serving.composition import open_adapters
 from serving.http import oauth, page, problems
 from serving.http.bodies import DiskBodyMiddleware
@@ -69,10 +70,7 @@ async def _run_services(settings: Settings, requests: RequestCounter, app: FastA
     services.hosts.start()
     metrics = MetricsStore(adapters.postgres)
     tasks = [asyncio.create_task(requests.flush_periodically(metrics))]
-    if settings.bot.token:
-        from serving.bot.runner import run_bot  # It needs an extra.
-
-        tasks.append(asyncio.create_task(run_bot(services)))
+    tasks += [asyncio.create_task(run_bot(service, services)) for service in settings.bot]
 
     yield
 

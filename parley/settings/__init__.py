@@ -8,7 +8,7 @@ import os
 from datetime import datetime
 from difflib import get_close_matches
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 from urllib.parse import urlsplit
 
 from dotenv import dotenv_values
@@ -18,10 +18,10 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from parley.clock import FixedClock, SystemClock
 from parley.invalid_input import describe_failure
+from parley.plugins import list_plugins
 from parley.settings.groups import (
     JOB_MODELS,
     AuthSettings,
-    BotSettings,
     CalendarSettings,
     EmbeddingSettings,
     ErasureSettings,
@@ -49,6 +49,7 @@ BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Pat
 """Where `.env` and relative paths are looked up. An installed wheel must not keep data in site-packages."""
 
 PROVIDER_FIELDS = ("openai_api_key", "openai_base_url", "anthropic_api_key", "gemini_api_key")
+_BOT_PREFIX = "PARLEY_BOT__"
 _NOT_SETTINGS = ("PARLEY_ENV_FILE", "PARLEY_TEST_", "PARLEY_RAY__TWIN_IDLE_S")  # The last was one in 0.5.0.
 
 # Vendors read these when they are imported, so they are set by importing this module, before any vendor.
@@ -76,6 +77,7 @@ class Settings(BaseSettings):
         env_ignore_empty=True,
         extra="ignore",
         frozen=True,
+        hide_input_in_errors=True,
         populate_by_name=True,
     )
 
@@ -142,13 +144,16 @@ class Settings(BaseSettings):
     website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
     smtp: SmtpSettings = SmtpSettings.model_validate({})
-    bot: BotSettings = BotSettings.model_validate({})
+    # By service and field. Only a plug-in knows which of its values are secret, so all are kept as if they were.
+    bot: dict[str, dict[str, SecretStr]] = Field(
+        default_factory=dict, description="The chat bot runs on each service with a setting: docs/how-to/chat-bot.md"
+    )
     mem0: Mem0Settings = Mem0Settings.model_validate({})
     room: RoomSettings = RoomSettings.model_validate({})
 
-    if TYPE_CHECKING:  # Pydantic adds `__hash__` to frozen models only at run time.
-
-        def __hash__(self) -> int: ...
+    def __hash__(self) -> int:
+        """Let settings be the key of a cache. Pydantic's own hash would fail on the dictionary `bot`."""
+        return hash(self.state)
 
     @property
     def folder(self) -> Path:
@@ -346,12 +351,34 @@ def _reject_unknown_names() -> None:
     for name, value in given.items():
         if not value or name.upper() in known or not _is_meant_as_setting(name.upper()):
             continue
-        closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
-        advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
-        problems.append(f"  {name}: There is no such setting. {advice}")
+        if name.upper().startswith(_BOT_PREFIX):
+            advice = _correct_bot_name(name.upper(), given)
+        else:
+            closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
+            advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
+        if advice:
+            problems.append(f"  {name}: There is no such setting. {advice}")
 
     if problems:
         raise ValueError("Invalid settings:\n" + "\n".join(problems))
+
+
+def _correct_bot_name(name: str, given: dict[str, str | None]) -> str:
+    """Say how to correct the name of a variable of the bot's, or return "" if it names an installed service.
+
+    Its field is checked when the bot connects, because importing a plug-in takes seconds.
+    """
+    installed = list_plugins("parley.messengers")
+    match name.removeprefix(_BOT_PREFIX).split("__"):
+        case [service, _] if service.lower() in installed:
+            return ""
+        case ["SERVICE"]:  # Version 0.6.0 had this and the next three.
+            return "Remove it: the service is now part of the other names."
+        case ["TOKEN" | "URL" | "ADMINS" as field]:
+            service = given.get(f"{_BOT_PREFIX}SERVICE") or "telegram"
+            return f"Rename it to {_BOT_PREFIX}{service.upper()}__{field}."
+        case _:
+            return f"Use {_BOT_PREFIX}<SERVICE>__<FIELD> with an installed service: {', '.join(installed).upper()}."
 
 
 def _is_meant_as_setting(name: str) -> bool:
@@ -411,6 +438,8 @@ def _list_sections() -> dict[str, dict[str, FieldInfo]]:
             group = type(field.default)
             variables = {f"PARLEY_{name}__{inner}".upper(): leaf for inner, leaf in group.model_fields.items()}
             sections[f"{name}: {group.__doc__}"] = variables
+        elif name == "bot":
+            general[f"{_BOT_PREFIX}<SERVICE>__<FIELD>"] = field
         elif field.validation_alias:  # a vendor's variable
             general[name.upper()] = field
         else:

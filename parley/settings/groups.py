@@ -36,7 +36,7 @@ EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-
 """One ASCII address, without the characters that have a meaning in a mail header."""
 
 _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
-_URL_PATTERN = r"^https?://[^\s/]+"
+URL_PATTERN = r"^https?://[^\s/]+"
 _MEMORY_PER_CPU = 2 * 2**30
 _TWIN_MB_PER_CPU = 500  # a quarter of its memory
 _MAX_CPUS = 4  # Ray keeps an idle worker for each CPU that no actor has taken.
@@ -87,7 +87,7 @@ class S3Settings(SettingsGroup):
 
     bucket: str | None = Field(None, pattern=r"^[\w.-]+$", description="Name of an existing bucket")
     prefix: str = Field("originals/", pattern=r"^([^/]+/)+$", description="Key prefix, unique to this instance")
-    endpoint_url: str | None = Field(None, pattern=_URL_PATTERN, description="Endpoint URL; empty: AWS")
+    endpoint_url: str | None = Field(None, pattern=URL_PATTERN, description="Endpoint URL; empty: AWS")
     region: str | None = Field(None, description="The bucket's region")
     access_key: str | None = Field(None, description="Access key ID; empty: the default AWS credential chain")
     secret_key: SecretStr | None = Field(None, description="Secret for the ID above")
@@ -110,7 +110,7 @@ class ModelSettings(SettingsGroup):
         description="Moves jobs to the other model, as in extract=fast,speak=strong. The defaults are "
         + ", ".join(map("=".join, JOB_MODELS.items())),
     )
-    base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Its address, if not the provider's own")
+    base_url: str | None = Field(None, pattern=URL_PATTERN, description="Its address, if not the provider's own")
     api_key: SecretStr | None = Field(None, description="Its key, if not in the provider's own variable")
     smaller: str | None = Field(None, description="Last resort for speak and assist; no other job falls back to it")
     thinking: Thinking | None = Field(
@@ -205,7 +205,7 @@ class AuthSettings(SettingsGroup):
 
     issuer: str | None = Field(
         None,
-        pattern=f"^local$|{_URL_PATTERN}",
+        pattern=f"^local$|{URL_PATTERN}",
         description="OIDC issuer URL (https://you.eu.auth0.com/), or `local` for built-in sign-in and `parley token`",
     )
     audience: str = Field("parley", description="Required token audience: your API's identifier, preferably a URI")
@@ -304,7 +304,7 @@ class GoogleSettings(SettingsGroup):
 
     client_id: str | None = Field(None, description="OAuth client ID")
     client_secret: SecretStr | None = Field(None, description="Secret for the ID above")
-    base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Replaces all Google's hosts, as a proxy does")
+    base_url: str | None = Field(None, pattern=URL_PATTERN, description="Replaces all Google's hosts, as a proxy does")
 
     @property
     def calendar_url(self) -> str:
@@ -352,19 +352,10 @@ class SmtpSettings(SettingsGroup):
     sender: str = Field("parley@localhost", pattern=EMAIL_PATTERN, description="Address that e-mail is sent from")
 
 
-class BotSettings(SettingsGroup):
-    """The chat bot, which starts with the server if it has a token. It needs the `bot` extra."""
-
-    service: str = Field("telegram", pattern=r"^[a-z_]+$", description="Chat service: telegram or matrix")
-    token: SecretStr | None = Field(None, description="The token from @BotFather, or a Matrix account's access token")
-    url: str | None = Field(None, pattern=_URL_PATTERN, description="Matrix homeserver, or your own Bot API server")
-    admins: str = Field("", description="User IDs of those who may link a group, separated by commas")
-
-
 class Mem0Settings(SettingsGroup):
     """Mem0 Cloud, enabled by MEM0_API_KEY. Run `parley rebuild` after a change."""
 
-    base_url: str = Field("https://api.mem0.ai", pattern=_URL_PATTERN, description="API base URL")
+    base_url: str = Field("https://api.mem0.ai", pattern=URL_PATTERN, description="API base URL")
     app_id: str = Field("parley", pattern=r"^[\w-]+$", description="App ID, unique to this instance")
     timeout_s: float = Field(10.0, gt=0, description="Request timeout in seconds")
 

@@ -130,13 +130,14 @@ def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Ge
 
 
 def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
-    """Return the environment of a server with embedded stores, no LLM and no `.env`."""
+    """Return the environment of a server with embedded stores, no LLM, no chat bot and no `.env`."""
     prefixes = (
         "PARLEY_STORES__",
         "PARLEY_EMBEDDING__",
         "PARLEY_RAY__ADDRESS",
         "PARLEY_S3__",
         "PARLEY_GEMINI__",
+        "PARLEY_BOT__",
         *LLM_VARIABLES,
         "MEM0_API",
     )

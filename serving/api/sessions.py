@@ -142,7 +142,7 @@ async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsO
             "needs_setup": services.settings.share and not await services.sessions.list_operators(),
             "sends_email": services.settings.smtp.host is not None,
         }
-    return AuthSettingsOut(required=auth["issuer"] is not None, has_bot=bool(services.settings.bot.token), **auth)
+    return AuthSettingsOut(required=auth["issuer"] is not None, has_bot=bool(services.settings.bot), **auth)
 
 
 @route("GET /me", core=True)
@@ -242,8 +242,8 @@ async def create_sign_in_link(services: Services, access: Access, uid: Uid, base
 @operation(is_self("uid"))
 async def create_bot_code(services: Services, access: Access, uid: Uid) -> BotCode:
     """Create a code that links your twin to your direct chat with the bot, in place of any earlier chat."""
-    if not services.settings.bot.token:
-        raise RequestError("This server has no chat bot.", 409, "Its operator can set PARLEY_BOT__TOKEN.")
+    if not services.settings.bot:
+        raise RequestError("This server has no chat bot.", 409, "Its operator can connect one to a chat service.")
     if services.settings.auth.issuer == LOCAL_ISSUER and not access.caller.session:  # as for a sign-in link
         raise RequestError("Only a signed-in browser can link a chat.", 403, f"Run `parley sign-in {uid}`.")
 

@@ -18,8 +18,9 @@ OUTDATED = "That button is out of date, so it has not counted. Please read the l
 
 @dataclass(frozen=True)
 class ChatBot:
-    """A chat service, and Parley's operations."""
+    """The bot on the one chat service that has the name `service`, and Parley's operations."""
 
+    service: str
     messenger: Messenger
     services: Services
     store: BotStore

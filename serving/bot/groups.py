@@ -18,7 +18,7 @@ from serving.api.sessions import make_person
 from serving.api.submissions.seats import end_guest_consent, seat_members
 from serving.auth.rules import owns_project
 from serving.bot.context import BotMember, ChatBot
-from serving.bot.messenger import ChatRefusal, Incoming
+from serving.bot.messenger import ChatRefusal, Incoming, list_admins
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Markdown, Titled
 from serving.runtime.record import find_base_url
@@ -69,8 +69,9 @@ _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and 
 
 async def link(bot: ChatBot, update: Incoming) -> None:
     """Make a private group a new project, if the operator allows this user to."""
-    if update.user not in bot.services.settings.bot.admins.replace(",", " ").split():
-        advice = f"You may not link groups. My operator can add {update.user} to PARLEY_BOT__ADMINS."
+    if update.user not in list_admins(bot.service, bot.services.settings):
+        setting = f"PARLEY_BOT__{bot.service.upper()}__ADMINS"
+        advice = f"You may not link groups. My operator can add {update.user} to {setting}."
         await bot.answer(update, advice if update.user else _ANONYMOUS)
         return
     try:

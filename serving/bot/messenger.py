@@ -1,22 +1,24 @@
 """What the bot needs of a chat service.
 
-To add a service, write a module in `messengers/` with an async context manager `connect(settings, folder)` that checks
-the token, and yields a `Messenger`. SQLite files `*.db` in that folder are backed up. All IDs are the service's own.
+A service is a plug-in: an entry point in the group `parley.messengers` that names a `ChatService`. All IDs are the
+service's own.
 """
 
 import asyncio
 import re
 from collections.abc import AsyncGenerator, Awaitable, Callable
-from contextlib import asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 from datetime import datetime
-from importlib import import_module
 from pathlib import Path
 from typing import Literal, NamedTuple, Protocol
 
+from pydantic import BaseModel, ValidationError
+
 from parley.identity import derive_id
+from parley.invalid_input import describe_failure
+from parley.plugins import load_plugin
 from parley.settings import Settings
-from parley.settings.groups import BotSettings
 
 KEY_FOLDER = "bot-keys"
 
@@ -158,17 +160,58 @@ class Messenger(Protocol):
         ...
 
 
+@dataclass(frozen=True)
+class ChatService[S: BaseModel]:
+    """A chat service as a plug-in. The bot runs on it if it has any setting.
+
+    Its entry point's name, in lower-case letters, digits and single underscores, is the <SERVICE> of its settings.
+    Links are stored under that name, so it must not change.
+
+    Attributes:
+        title: Its name for people, such as "Slack".
+        settings: A model whose fields are filled with the texts of PARLEY_BOT__<SERVICE>__<FIELD>. Make tokens
+            `SecretStr`. The field `admins` is Parley's own, and is not passed on.
+        connect: Takes those settings and a folder, checks the token, and yields a `Messenger`. It raises `ChatRefusal`
+            or `ChatOutage`. `parley doctor` calls it beside a running bot, so only `receive` may take updates. All
+            services share the folder, which may not exist yet. Its SQLite files `*.db` are backed up.
+    """
+
+    title: str
+    settings: type[S]
+    connect: Callable[[S, Path], AbstractAsyncContextManager[Messenger]]
+
+
 def identify_button(label: str) -> str:
     """Return the ID of a button in its message. It is a hash, so that no label is stored."""
     return derive_id("button", label).hex[:16]
 
 
+def list_admins(service: str, settings: Settings) -> list[str]:
+    """Return the IDs of a service's users who may link a group, from PARLEY_BOT__<SERVICE>__ADMINS."""
+    admins = settings.bot[service].get("admins")
+    return admins.get_secret_value().replace(",", " ").split() if admins else []
+
+
 @asynccontextmanager
-async def open_messenger(settings: BotSettings, state: Path | None = None) -> AsyncGenerator[Messenger]:
-    """Connect to the configured service. Raises `ChatRefusal` for a wrong name or token, or `ChatOutage`."""
+async def open_messenger(name: str, settings: Settings) -> AsyncGenerator[Messenger]:
+    """Connect to the chat service with this name, which is a key of `settings.bot`.
+
+    Raises:
+        PluginError: Its plug-in cannot be loaded.
+        ChatRefusal: A setting is unknown, missing or invalid, or the service refuses the token.
+        ChatOutage: The service cannot be reached.
+    """
+    service = await asyncio.to_thread(load_plugin, "parley.messengers", name, ChatService)
+    values = {field: value.get_secret_value() for field, value in settings.bot[name].items() if field != "admins"}
     try:
-        module = await asyncio.to_thread(import_module, f"serving.bot.messengers.{settings.service}")  # takes seconds
-    except ModuleNotFoundError as cause:
-        raise ChatRefusal(f"{cause}. Set PARLEY_BOT__SERVICE to telegram or matrix, and run `make extras`.") from cause
-    async with module.connect(settings, (state or Settings().folder) / KEY_FOLDER) as messenger:
+        its_settings = service.settings.model_validate(values, extra="forbid")
+    except ValidationError as error:
+        problems = []
+        for failure in error.errors():
+            variable = "__".join(map(str, ["PARLEY_BOT", name, *failure["loc"]])).upper()
+            problems.append(f"{variable}: {describe_failure(failure)}")
+        fields = ", ".join([*service.settings.model_fields, "admins"]).upper()
+        raise ChatRefusal(f"{' '.join(problems)} The fields of {service.title} are {fields}.") from None
+
+    async with service.connect(its_settings, settings.folder / KEY_FOLDER) as messenger:
         yield messenger

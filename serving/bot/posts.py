@@ -19,7 +19,7 @@ from serving.bot.screen import Card
 
 
 def hash_question(update: Incoming) -> str:
-    """Return what tells whether an edit has changed a question. Telegram also reports edits that change no word."""
+    """Return what tells whether an edit has changed a question. Some services report edits that change no word."""
     return derive_id("question", update.command, update.words).hex
 
 

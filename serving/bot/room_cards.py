@@ -187,7 +187,7 @@ async def _build_cards(
     if state.status == "closed":
         decision = _add_note(await _build_decision(bot, state, on_reply), zone)
         cards[f"decision {decision.digest}"] = decision
-        if state.debate and state.winner:  # The decision repeats it, and on Matrix no edit takes its buttons away.
+        if state.debate and state.winner:  # The decision repeats it, and an edit may leave its buttons.
             proposal = {}
 
     for key, card in {"debate": debate, **proposal}.items():

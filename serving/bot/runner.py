@@ -7,6 +7,7 @@ from memory.bot.store import BotStore
 from memory.postgres import AdvisoryLock
 from parley.clock import bind_sent_time
 from parley.errors import RequestError, SyncError
+from parley.plugins import PluginError
 from serving.api.chat import wake_twin
 from serving.bot import conversation, groups, inbox, own_data, room_cards
 from serving.bot.context import ChatBot
@@ -16,24 +17,28 @@ from serving.services import Services
 
 log = logging.getLogger(__name__)
 
-_LOCK = "chat bot"
 _TICK_S = 1.0
 _RETRY_S = 5.0
 
 
-async def run_bot(services: Services) -> None:
-    """Run the bot until cancelled. Every API replica calls this, and a lock in Postgres lets one of them work."""
+async def run_bot(service: str, services: Services) -> None:
+    """Run the bot on one chat service until cancelled. Whatever fails is logged and tried again.
+
+    Every API replica calls this for each service, and a lock in Postgres lets one of them work.
+    """
     postgres = services.adapters.postgres
     while True:
         try:
             async with (
-                postgres.hold_lock(_LOCK) as lock,
-                open_messenger(services.settings.bot, services.settings.folder) as messenger,
+                postgres.hold_lock(f"chat bot on {service}") as lock,
+                open_messenger(service, services.settings) as messenger,
             ):
-                log.info("the chat bot is connected", extra={"address": messenger.address})
-                await _work(ChatBot(messenger, services, BotStore(postgres)), lock)
+                log.info("the chat bot is connected", extra={"service": service, "address": messenger.address})
+                await _work(ChatBot(service, messenger, services, BotStore(postgres)), lock)
+        except (PluginError, ChatRefusal, ChatOutage) as error:  # Only these are known to quote no secret.
+            log.warning("the chat bot cannot connect", extra={"service": service, "error": str(error)})
         except Exception as error:
-            log.warning("the chat bot will reconnect", exc_info=error)
+            log.warning("the chat bot will reconnect", extra={"service": service}, exc_info=error)
         await asyncio.sleep(_RETRY_S)
 
 
@@ -81,7 +86,7 @@ async def _receive(bot: ChatBot, tasks: asyncio.TaskGroup) -> None:
                     await bot.store.mark_handled(update.id)
             await bot.store.save_cursor(address, cursor)
         except ChatOutage as error:  # Reconnecting would cancel the messages that are being sent.
-            log.warning("the chat service is unavailable", extra={"error": str(error)})
+            log.warning("the chat service is unavailable", extra={"service": bot.service, "error": str(error)})
             await asyncio.sleep(_RETRY_S)
 
 

@@ -24,13 +24,14 @@ from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
 from parley.llm.prices import describe_models
 from parley.llm.traffic import describe_trouble
+from parley.plugins import PluginError
 from parley.ports import ChatModel
 from parley.settings import Settings
 from parley.settings.groups import JOB_MODELS
 from parley.settings.model_choice import ModelChoice
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
-from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
+from serving.bot.messenger import ChatOutage, ChatRefusal, list_admins, open_messenger
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages
@@ -62,8 +63,8 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
 
     for finding in (*_check_packages(), *_check_extras(settings), *_check_stores(settings), *_check_server(settings)):
         record(finding)
-    if settings.bot.token:
-        record(await _check_bot(settings))
+    for service in settings.bot:
+        record(await _check_bot(service, settings))
     try:
         async for finding in _check_models(settings):
             record(finding)
@@ -72,16 +73,20 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
     return findings
 
 
-async def _check_bot(settings: Settings) -> DoctorFinding:
-    """Check the chat bot's token and keys, without taking any message or key from a running bot."""
+async def _check_bot(service: str, settings: Settings) -> DoctorFinding:
+    """Check the bot's token and keys on one chat service, without taking any message or key from a running bot."""
+    name = f"chat bot on {service}"
     try:
-        async with open_messenger(settings.bot, settings.folder) as messenger:
-            detail = f"{messenger.address} on {settings.bot.service}"
-    except (ChatRefusal, ChatOutage) as error:
-        return DoctorFinding("failed", "chat bot", str(error))
-    if not settings.bot.admins:
-        return DoctorFinding("weak", "chat bot", f"{detail}, but nobody may link a group: set PARLEY_BOT__ADMINS")
-    return DoctorFinding("ok", "chat bot", detail)
+        async with open_messenger(service, settings) as messenger:
+            address = messenger.address
+    except (PluginError, ChatRefusal, ChatOutage) as error:
+        return DoctorFinding("failed", name, str(error))
+    except Exception as error:  # noqa: BLE001 (A plug-in can raise anything, and its message may quote a token.)
+        return DoctorFinding("failed", name, f"Its plug-in raised {type(error).__name__}.")
+    if not list_admins(service, settings):
+        advice = f"set PARLEY_BOT__{service.upper()}__ADMINS"
+        return DoctorFinding("weak", name, f"{address}, but nobody may link a group: {advice}")
+    return DoctorFinding("ok", name, address)
 
 
 async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> AsyncIterator[DoctorFinding]:

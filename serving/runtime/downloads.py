@@ -10,7 +10,7 @@ from parley.system.processes import ServerFailed
 
 def list_required_extras(settings: Settings) -> list[str]:
     """Return the extras without which a server with these settings cannot start."""
-    required = {"embedded": not settings.stores.graph_url, "s3": settings.s3.bucket, "bot": settings.bot.token}
+    required = {"embedded": not settings.stores.graph_url, "s3": settings.s3.bucket}
     return [extra for extra, is_required in required.items() if is_required]
 
 

@@ -100,8 +100,9 @@ def measure(checkout: Path | None) -> DecisionCost:
         assert llm.stdout
         endpoint = json.loads(llm.stdout.readline())
         members: list[ChatUser] = [network.add_user(name) for name in _MEMBERS]
-        settings = {f"BOT__{name.upper()}": value for name, value in network.settings.items()}
-        settings["BOT__ADMINS"] = members[0].id
+        fields = network.settings | {"admins": members[0].id}
+        prefix = "BOT__" if checkout else f"BOT__{fields.pop('service')}__"  # Earlier versions had one service.
+        settings = {f"{prefix}{name}".upper(): value for name, value in fields.items()}
         with temporary_server(settings, endpoint=endpoint, checkout=checkout):
             return _decide(network, members, _set_up_group(members, checkout))
 

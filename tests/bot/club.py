@@ -26,8 +26,9 @@ class Club:
         self.admins = [network.add_user("Ana") for _ in range(groups)]  # The server reads them only at its start.
         self._state = state
         self._stack = stack
-        self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}
-        self._settings["PARLEY_BOT__ADMINS"] = ",".join(admin.id for admin in self.admins)
+        fields = network.settings | {"admins": ",".join(admin.id for admin in self.admins)}
+        service = fields.pop("service")
+        self._settings = {f"PARLEY_BOT__{service}__{name}".upper(): value for name, value in fields.items()}
         self.start()
 
     def start(self, now: str = JUNE, **changes: str) -> None:

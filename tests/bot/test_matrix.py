@@ -15,8 +15,6 @@ import pytest
 from memory.bot.store import BotStore, SentMessage
 from memory.postgres import Postgres
 from parley.errors import SyncError
-from parley.settings import Settings
-from parley.settings.groups import BotSettings
 from parley.system.processes import find_free_port
 from serving.bot.messenger import (
     KEY_FOLDER,
@@ -27,10 +25,10 @@ from serving.bot.messenger import (
     Messenger,
     Outgoing,
     identify_button,
-    open_messenger,
 )
 from serving.bot.screen import Card, Screen
 from serving.maintenance.doctor import _check_bot
+from tests.bot.connection import configure_bot, open_bot
 from tests.bot.matrix import MatrixNetwork, MatrixUser, run_matrix
 
 HELLO = Outgoing("Hello", "Hello")
@@ -41,7 +39,7 @@ class MatrixInbox:
     """Receives on a new connection each time, as after a restart."""
 
     def __init__(self, settings: dict[str, str], state: Path) -> None:
-        self.settings = BotSettings.model_validate(settings)
+        self.settings = settings
         self.state = state
         self.cursor = ""
         self._bot: Messenger | None = None
@@ -49,14 +47,14 @@ class MatrixInbox:
     @asynccontextmanager
     async def stay_connected(self) -> AsyncGenerator[Messenger]:
         """Receive on the connection that a test sends on, since a device's keys have one user at a time."""
-        async with open_messenger(self.settings, self.state) as self._bot:
+        async with open_bot(self.settings, self.state) as self._bot:
             try:
                 yield self._bot
             finally:
                 self._bot = None
 
     async def receive(self, chat: str) -> list[Incoming]:
-        async with nullcontext(self._bot) if self._bot else open_messenger(self.settings, self.state) as bot:
+        async with nullcontext(self._bot) if self._bot else open_bot(self.settings, self.state) as bot:
             incoming, self.cursor = await bot.receive(self.cursor)
         return [action for action in incoming if action.chat == chat]
 
@@ -109,7 +107,7 @@ async def test_a_wrong_token_is_refused_and_a_closed_port_is_an_outage(network, 
     closed = f"http://127.0.0.1:{find_free_port()}"
     for change, error in (({"token": "wrong"}, ChatRefusal), ({"url": closed}, ChatOutage)):
         with pytest.raises(error):
-            async with open_messenger(BotSettings.model_validate(network.settings | change), tmp_path):
+            async with open_bot(network.settings | change, tmp_path):
                 pass
 
 
@@ -343,7 +341,7 @@ async def test_used_up_keys_are_replaced_and_a_new_device_starts_afresh(network,
     ann.say(chat, "peanuts")
     assert [action.text for action in await inbox.receive(chat)] == ["peanuts"]
 
-    inbox.settings = BotSettings.model_validate(network.sign_bot_in())
+    inbox.settings = network.sign_bot_in()
     set_state(ann, chat, "topic", topic="Dinner")
     await inbox.receive(chat)
     ann.say(chat, "almonds")
@@ -438,8 +436,8 @@ async def test_the_doctor_checks_the_token_and_the_keys_and_changes_none(network
     before = keys.read_bytes()
     right = network.settings | {"admins": "@ann:localhost"}
     cases = (right, network.settings, right | {"token": "wrong"}, right | {"service": "pigeon"})
-    findings = [await _check_bot(Settings(bot=bot, state=inbox.state)) for bot in cases]
+    findings = [await _check_bot(*configure_bot(bot, inbox.state)) for bot in cases]
     assert [finding.status for finding in findings] == ["ok", "weak", "failed", "failed"]
     assert keys.read_bytes() == before
     assert keys.parent.stat().st_mode & 0o077 == 0
-    assert "sign the bot in again" in str(await _check_bot(Settings(bot=right, state=tmp_path)))
+    assert "sign the bot in again" in str(await _check_bot(*configure_bot(right, tmp_path)))

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
-from parley.settings.groups import BotSettings
 from serving.bot.messenger import (
     ChatFile,
     ChatOutage,
@@ -19,8 +18,8 @@ from serving.bot.messenger import (
     Messenger,
     Outgoing,
     identify_button,
-    open_messenger,
 )
+from tests.bot.connection import open_bot
 from tests.bot.network import SeenMessage
 from tests.bot.telegram import BOT, MAX_DOWNLOAD, TOKEN, TelegramNetwork, run_telegram
 from tests.fakes.http_server import Answer, HttpServer
@@ -91,7 +90,7 @@ class TelegramScene:
 @pytest.fixture(scope="module")
 async def connection() -> AsyncIterator[tuple[TelegramNetwork, Messenger]]:
     with run_telegram() as network:
-        async with open_messenger(BotSettings.model_validate(network.settings)) as bot:
+        async with open_bot(network.settings) as bot:
             yield network, bot
 
 
@@ -220,7 +219,7 @@ async def test_bots_are_not_counted_as_members(scene: TelegramScene) -> None:
 
 async def test_an_update_keeps_its_id_when_repeated() -> None:
     with run_telegram() as network:
-        async with open_messenger(BotSettings.model_validate(network.settings)) as bot:
+        async with open_bot(network.settings) as bot:
             network.add_user("Ana").open_direct()
             [start], cursor = await bot.receive("")
             assert await bot.receive("") == ([start], cursor)
@@ -387,10 +386,10 @@ async def test_a_malformed_message_is_refused_without_its_words(scene: TelegramS
     assert "secret" not in str(raised.value)
 
 
-@pytest.mark.parametrize("token", [None, "no token", "1:wrong"])
-async def test_a_wrong_token_is_refused(scene: TelegramScene, token: str | None) -> None:
-    with pytest.raises(ChatRefusal, match="PARLEY_BOT__TOKEN"):
-        async with open_messenger(BotSettings.model_validate({**scene.network.settings, "token": token})):
+@pytest.mark.parametrize("token", ["no token", "1:wrong"])
+async def test_a_wrong_token_is_refused(scene: TelegramScene, token: str) -> None:
+    with pytest.raises(ChatRefusal, match="PARLEY_BOT__TELEGRAM__TOKEN"):
+        async with open_bot({**scene.network.settings, "token": token}):
             pass
 
 
@@ -398,7 +397,7 @@ async def test_an_outage_does_not_show_the_token(caplog: pytest.LogCaptureFixtur
     caplog.set_level("DEBUG")
     proxy = HttpServer(lambda request: Answer(502, f"Cannot reach {request.path}".encode()))
     with proxy, pytest.raises(ChatOutage) as raised:
-        async with open_messenger(BotSettings.model_validate({"url": proxy.base_url, "token": TOKEN})):
+        async with open_bot({"service": "telegram", "url": proxy.base_url, "token": TOKEN}):
             pass
     assert TOKEN not in f"{raised.value} {caplog.text}"
     assert (raised.value.__cause__, raised.value.__context__) == (None, None)

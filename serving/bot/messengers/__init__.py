@@ -1,1 +1,1 @@
-"""One module for each chat service. PARLEY_BOT__SERVICE names the one whose `connect` is called."""
+"""Parley's own chat services. They are plug-ins like any other, with entry points in `pyproject.toml`."""

@@ -25,10 +25,20 @@ import lxml.html
 import nio
 from nio.crypto import decrypt_attachment
 from nio.store import SqliteStore
+from pydantic import BaseModel, Field, SecretStr
 
-from parley.settings.groups import BotSettings
+from parley.settings.groups import URL_PATTERN
 from parley.system import compat
-from serving.bot.messenger import ChatFile, ChatOutage, ChatRefusal, Incoming, Messenger, Outgoing, identify_button
+from serving.bot.messenger import (
+    ChatFile,
+    ChatOutage,
+    ChatRefusal,
+    ChatService,
+    Incoming,
+    Messenger,
+    Outgoing,
+    identify_button,
+)
 
 logging.getLogger("nio").setLevel(logging.CRITICAL)  # Its warnings quote events.
 
@@ -52,7 +62,7 @@ _NO_KEY = (
     "type /discardsession, and send it again."
 )
 _KEYS_LOST = (
-    "The keys of the Matrix device of PARLEY_BOT__TOKEN are not in {folder}. "
+    "The keys of the Matrix device of PARLEY_BOT__MATRIX__TOKEN are not in {folder}. "
     "Restore them, or sign the bot in again and use the new token, which no other app may use."
 )
 
@@ -499,18 +509,23 @@ async def _request(client: Any, method: str, path: str, body: _Json | None = Non
     return await _reach(response.json())
 
 
+class MatrixSettings(BaseModel):
+    """The variables PARLEY_BOT__MATRIX__*."""
+
+    url: str = Field(pattern=URL_PATTERN, description="The homeserver")
+    token: SecretStr = Field(description="An access token of the bot's own account, which no other app has used")
+
+
 @asynccontextmanager
-async def connect(settings: BotSettings, folder: Path) -> AsyncGenerator[Messenger]:
+async def connect(settings: MatrixSettings, folder: Path) -> AsyncGenerator[Messenger]:
     """Check the token and its device's keys, and yield a messenger. Only that publishes or changes any key."""
-    if not settings.url or not settings.token:
-        raise ChatRefusal("Set PARLEY_BOT__URL to the Matrix homeserver, and PARLEY_BOT__TOKEN to an access token.")
     config = nio.AsyncClientConfig(max_timeouts=1, store=SqliteStore)  # By default it retries for ever.
     client: Any = nio.AsyncClient(settings.url.rstrip("/"), store_path=str(folder), config=config)
     client.access_token = settings.token.get_secret_value()
     try:
         account = await _reach(client.whoami())
         if account.transport_response.status == 401 or not _check(account).device_id:
-            raise ChatRefusal("PARLEY_BOT__TOKEN is not the access token of a device on this Matrix server.")
+            raise ChatRefusal("PARLEY_BOT__MATRIX__TOKEN is not the access token of a device on this Matrix server.")
 
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         client.load_store()
@@ -522,3 +537,6 @@ async def connect(settings: BotSettings, folder: Path) -> AsyncGenerator[Messeng
         yield MatrixMessenger(client)
     finally:
         await client.close()
+
+
+MATRIX = ChatService(title="Matrix", settings=MatrixSettings, connect=connect)

@@ -18,10 +18,19 @@ from aiogram.client.default import DefaultBotProperties
 from aiogram.client.session.aiohttp import AiohttpSession
 from aiogram.client.telegram import PRODUCTION, TelegramAPIServer
 from aiohttp import ClientError, ClientResponseError
-from pydantic import ValidationError
+from pydantic import BaseModel, Field, SecretStr, ValidationError
 
-from parley.settings.groups import BotSettings
-from serving.bot.messenger import ChatFile, ChatOutage, ChatRefusal, Incoming, Messenger, Outgoing, identify_button
+from parley.settings.groups import URL_PATTERN
+from serving.bot.messenger import (
+    ChatFile,
+    ChatOutage,
+    ChatRefusal,
+    ChatService,
+    Incoming,
+    Messenger,
+    Outgoing,
+    identify_button,
+)
 
 log = logging.getLogger(__name__)
 
@@ -32,7 +41,7 @@ _UPDATE_KINDS = ["message", "edited_message", "callback_query", "chat_member"]
 _START_PARAMETER = "join"
 _NOBODY = types.User(id=0, is_bot=False, first_name="")
 _BLANK = "(deleted)"
-_WRONG_TOKEN = "Telegram does not know this bot. Set PARLEY_BOT__TOKEN to the token from @BotFather."
+_WRONG_TOKEN = "Telegram does not know this bot. Set PARLEY_BOT__TELEGRAM__TOKEN to the token from @BotFather."
 
 # Telegram's refusals differ only in their wording.
 _NOTHING_TO_EDIT = ("message is not modified", "message to edit not found")
@@ -54,10 +63,17 @@ _LIST_FIELDS = ("blocks", "items", "tasks", "options")
 _QUOTES = ("blockquote", "expandable_blockquote")
 
 
+class TelegramBotSettings(BaseModel):
+    """The variables PARLEY_BOT__TELEGRAM__*."""
+
+    token: SecretStr = Field(description="The token from @BotFather")
+    url: str | None = Field(None, pattern=URL_PATTERN, description="Your own Bot API server, if you have one")
+
+
 @asynccontextmanager
-async def connect(settings: BotSettings, folder: Path) -> AsyncGenerator[Messenger]:
+async def connect(settings: TelegramBotSettings, folder: Path) -> AsyncGenerator[Messenger]:
     """Check the token, and yield a connection to Telegram, or to the Bot API server at `settings.url`."""
-    token = settings.token.get_secret_value() if settings.token else ""
+    token = settings.token.get_secret_value()
     if not re.fullmatch(r"[0-9]+:[\w-]+", token):
         raise ChatRefusal(_WRONG_TOKEN)
     server = TelegramAPIServer.from_base(settings.url) if settings.url else PRODUCTION
@@ -65,6 +81,9 @@ async def connect(settings: BotSettings, folder: Path) -> AsyncGenerator[Messeng
         bot = Bot(token, session, DefaultBotProperties(parse_mode="HTML", link_preview_is_disabled=True))
         account = await _request(bot.get_me)
         yield TelegramMessenger(bot, f"@{account.username}")
+
+
+TELEGRAM = ChatService(title="Telegram", settings=TelegramBotSettings, connect=connect)
 
 
 class _GetRawUpdates(methods.TelegramMethod[list[dict[str, Any]]]):

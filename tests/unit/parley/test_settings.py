@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from openai.types.shared import chat_model
+from pydantic import SecretStr
 
 from parley.settings import load_settings
 from parley.settings.groups import FAST_MODELS, STRONG_MODELS
@@ -16,6 +17,8 @@ from parley.settings.groups import FAST_MODELS, STRONG_MODELS
         ("PARLEY_SHRE", "Did you mean PARLEY_SHARE"),
         ("PARLEY_AUTH_ISSUER", "Did you mean PARLEY_AUTH__ISSUER"),
         ("PARLEY_LIMITS__ROOMS", "See .env.example"),
+        ("PARLEY_BOT__TELEGRM__TOKEN", "an installed service: .*TELEGRAM"),
+        ("PARLEY_BOT__TELEGRAM_TOKEN", "Use PARLEY_BOT__<SERVICE>__<FIELD>"),
     ],
 )
 @pytest.mark.parametrize("in_file", [False, True])
@@ -56,3 +59,26 @@ def test_the_sdk_knows_the_default_model_and_announces_no_shutdown(name: str) ->
     default = f'"{name}"'
     assert default in known
     assert default not in notices
+
+
+def test_the_bots_values_stay_as_written_and_are_never_shown(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    (tmp_path / ".env").write_text("PARLEY_BOT__TELEGRAM__ADMINS=1234567\nPARLEY_BOT__MATRIX__URL=")
+    monkeypatch.setenv("PARLEY_ENV_FILE", str(tmp_path / ".env"))
+    monkeypatch.setenv("PARLEY_BOT__TELEGRAM__TOKEN", '["a-Secret"]')
+    settings = load_settings()
+    assert settings.bot == {"telegram": {"admins": SecretStr("1234567"), "token": SecretStr('["a-Secret"]')}}
+    assert "a-Secret" not in f"{settings!r} {settings.model_dump()} {settings.model_dump_json()}"
+    assert hash(settings) == hash(load_settings())
+
+
+@pytest.mark.parametrize(("line", "service"), [("", "TELEGRAM"), ("PARLEY_BOT__SERVICE=matrix", "MATRIX")])
+def test_the_bots_names_of_an_earlier_version_are_refused_with_their_new_ones(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, line: str, service: str
+) -> None:
+    fields = ("TOKEN", "URL", "ADMINS")
+    (tmp_path / ".env").write_text("\n".join([line, *(f"PARLEY_BOT__{field}=x" for field in fields)]))
+    monkeypatch.setenv("PARLEY_ENV_FILE", str(tmp_path / ".env"))
+    with pytest.raises(ValueError, match="Invalid settings") as raised:
+        load_settings()
+    assert all(f"Rename it to PARLEY_BOT__{service}__{field}." in str(raised.value) for field in fields)
+    assert ("Remove it" in str(raised.value)) == bool(line)
