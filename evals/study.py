@@ -13,7 +13,7 @@ from typing import Any, override
 from pyarrow import parquet
 
 from evals.bench import Bench
-from evals.local_endpoint import LocalEndpoint, find_schema_name
+from parley.testing.endpoint import LocalEndpoint, find_schema_name
 from scenarios.reporting import Figures, Progress
 
 _LATENCY_S = 2

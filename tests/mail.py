@@ -11,7 +11,7 @@ from aiosmtpd.smtp import Envelope
 from icalendar import Calendar
 
 from parley.system.processes import find_free_port
-from tests.e2e.server import wait_for
+from parley.testing.waiting import wait_for
 
 
 class MailServer:

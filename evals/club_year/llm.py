@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, override
 
 from evals.club_year.steps import Debate, Json, Line, Poll
-from evals.local_endpoint import LocalEndpoint, find_schema_name
+from parley.testing.endpoint import LocalEndpoint, find_schema_name
 
 _NOTHING_FOUND = {
     "ExtractionResponse": {"statements": []},

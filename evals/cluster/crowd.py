@@ -22,13 +22,13 @@ import psutil
 
 from evals.bench import Bench
 from evals.cluster.teams import PATIENCE_S, Team, build_twins, list_teams
-from evals.local_endpoint import EndpointResponse, build_completion, find_schema_name
 from evals.negotiation.scoring import Result
 from evals.processes import list_server_pids
 from evals.reliability.script import QUESTION, DebateEndpoint
 from evals.temporary_server import temporary_server
 from parley.client import Client
 from parley.settings import REPOSITORY
+from parley.testing.endpoint import EndpointResponse, build_completion, find_schema_name
 from scenarios.reporting import Figures, Progress
 
 SETTINGS = {

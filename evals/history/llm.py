@@ -11,11 +11,11 @@ from itertools import product
 from typing import Any, NamedTuple, get_args, override
 
 from evals.history.data import CHOICE
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 from evals.reliability.script import write_answer
 from memory.encoders.tokenizer import count_tokens
 from parley.llm.queued import estimate_tokens
 from parley.profile.categories import EntryCategory
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 
 ANSWER = "Let me think about that."
 _CHARS_PER_ENTRY = 590  # A reader counted 1.7 entries per 1,000 characters of own text in REALTALK's chats.

@@ -22,10 +22,10 @@ from psycopg.conninfo import conninfo_to_dict
 from evals.history.data import Chats
 from evals.history.imports import OWNER_ID, Message
 from evals.history.plain_mem0 import open_plain_mem0
-from evals.local_endpoint import EndpointResponse, LocalEndpoint
 from evals.temporary_server import NOW, wait_until
 from memory import embedded_postgres
 from memory.encoders.embedding import LocalEmbedder
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint
 
 # Its search by date needs this dateparser: findings/hindsight-loses-dates-with-a-new-dateparser.sh
 _HINDSIGHT = ("hindsight-api-slim==1.1.0", "dateparser==1.4.3")

@@ -9,7 +9,6 @@ from contextlib import aclosing
 from pathlib import Path
 from typing import Any, NamedTuple, override
 
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
 from parley.llm.endpoint import LlmEndpoint
@@ -17,6 +16,7 @@ from parley.ports import ChatMessage
 from parley.settings import Settings
 from parley.settings.groups import FAST_MODELS
 from parley.settings.model_choice import choose_fast
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error
 
 
 class PaidUsage(NamedTuple):

@@ -4,9 +4,9 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any, override
 
-from evals.local_endpoint import LocalEndpoint, find_schema_name
 from evals.reliability.script import rate_words
 from parley.records import Value
+from parley.testing.endpoint import LocalEndpoint, find_schema_name
 
 _NOTHING_FOUND: dict[str | None, object] = {
     "Consolidation": {"ends": [], "repeats": [], "categories": []},

@@ -18,7 +18,6 @@ import psutil
 from genai_prices import Usage, calc_price
 
 from evals.bench import Bench
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 from evals.negotiation.scoring import OURS, Families, Result
 from evals.processes import list_server_pids
 from evals.reliability.script import QUESTION, list_people, write_diary
@@ -26,6 +25,7 @@ from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.llm.queued import estimate_tokens
 from parley.settings import REPOSITORY
 from parley.settings.groups import FAST_MODELS, STRONG_MODELS
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 from scenarios.reporting import Figures, Progress
 
 _PEOPLE = list_people(6)

@@ -8,7 +8,6 @@ from functools import partial
 
 from evals.bench import Bench, print_progress
 from evals.history.llm import ScriptedLlm, count_in_sequence
-from evals.local_endpoint import LocalEndpoint
 from evals.negotiation.scoring import Families, Result
 from evals.reliability.script import QUESTION, DebateEndpoint, list_people, write_diary
 from evals.temporary_server import NOW, TemporaryServer, temporary_server, wait_until
@@ -20,6 +19,7 @@ from parley.llm.queued import estimate_tokens
 from parley.profile.extraction import Author
 from parley.rooms.public_debate import ShownProposal
 from parley.settings import Settings
+from parley.testing.endpoint import LocalEndpoint
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.volatile.importing import GivenFile

@@ -11,9 +11,9 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, override
 
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 from evals.prose import ProseGenerator
 from parley.llm.queued import estimate_tokens
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
 
 QUESTION = "Where shall we hold this year's team day: at the harbour, the museum or the orchard?"
 _OPTIONS = ("harbour", "museum", "orchard")

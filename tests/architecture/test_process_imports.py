@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from parley.settings import REPOSITORY
-from tests.fakes.scripted import ScriptedEndpoint
+from parley.testing import ScriptedEndpoint
 
 STORE_CLIENTS = {"mem0", "graphiti_core", "neo4j", "onnxruntime"}
 ON_FIRST_USE = {

@@ -13,8 +13,8 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from evals.temporary_server import temporary_server, wait_until
+from parley.testing.bot.network import ChatUser, SeenMessage
 from tests.bot.matrix import MatrixNetwork, run_matrix
-from tests.bot.network import ChatUser, SeenMessage
 
 _MEMBERS = ("Ana", "Ben", "Cleo", "Dan", "Eva")
 _PAUSE_S = 0.5
@@ -24,7 +24,10 @@ _REFILL_S = 50
 # Each checkout runs its own scripted LLM, since the schemas of the answers change.
 _RUN_LLM = """
 import json, sys
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+try:
+    from parley.testing import Move, Scenario, ScriptedEndpoint
+except ImportError:  # 0.6.0 or earlier
+    from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 with ScriptedEndpoint() as llm:
     llm.play(Scenario(moves=[Move("Karaoke")]))
     print(json.dumps(llm.environment), flush=True)

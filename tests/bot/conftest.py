@@ -3,7 +3,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.bot.club import Club
+from parley.testing.bot.club import Club
 from tests.bot.telegram import run_telegram
 
 

@@ -9,7 +9,7 @@ import os
 import socket
 import subprocess
 import threading
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from io import BytesIO
 from pathlib import Path
@@ -24,8 +24,8 @@ from nio.store import SqliteMemoryStore
 
 from evals.temporary_server import wait_until
 from parley.system.processes import find_free_port
-from tests.bot.network import ChatUser, SeenMessage
-from tests.patience import PATIENCE_S
+from parley.testing.bot.network import ChatUser, SeenMessage
+from parley.testing.waiting import PATIENCE_S
 
 type _Json = dict[str, Any]
 
@@ -203,6 +203,8 @@ class MatrixUser:
 class MatrixNetwork:
     """A `ChatNetwork`. Its clients have a thread of their own, so that an async test may call them too."""
 
+    reports_deletions = True
+
     def __init__(self, url: str, folder: Path, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
         self.is_encrypted = is_encrypted
         self._url = url
@@ -228,6 +230,10 @@ class MatrixNetwork:
         response = asyncio.run_coroutine_threadsafe(request, self._loop).result(PATIENCE_S)
         assert not isinstance(response, nio.ErrorResponse), str(response)
         return response
+
+    def build_environment(self, admins: Sequence[str]) -> dict[str, str]:
+        fields = {"URL": self.settings["url"], "TOKEN": self.settings["token"], "ADMINS": ",".join(admins)}
+        return {f"PARLEY_BOT__MATRIX__{name}": value for name, value in fields.items()}
 
     def add_user(self, name: str) -> MatrixUser:
         user = MatrixUser(self, self._register(name, nio.AsyncClientConfig(max_timeouts=2, store=SqliteMemoryStore)))

@@ -7,7 +7,7 @@ import json
 import re
 import threading
 import time
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -15,9 +15,9 @@ from typing import Any
 
 from aiohttp import web
 
-from tests.bot.network import ChatUser, SeenMessage
-from tests.e2e.server import JUNE
-from tests.patience import PATIENCE_S
+from parley.testing.bot.network import ChatUser, SeenMessage
+from parley.testing.server import JUNE
+from parley.testing.waiting import PATIENCE_S
 
 TOKEN = "4242:not-a-real-token"
 BOT = {"id": 4242, "is_bot": True, "first_name": "Parley", "username": "parley_bot"}
@@ -95,6 +95,8 @@ class TelegramNetwork:
     `now` dates messages. It stands still at the time of a test server's clock, until a test sets it.
     """
 
+    reports_deletions = False
+
     def __init__(self) -> None:
         self.settings = {"service": "telegram", "token": TOKEN}
         self.changed = threading.Condition()  # the lock between the test's thread and the server's
@@ -114,6 +116,10 @@ class TelegramNetwork:
         self._repeats: list[Fields] = []
         self._poller = 0
         self._limited = 0
+
+    def build_environment(self, admins: Sequence[str]) -> dict[str, str]:
+        fields = {"URL": self.settings["url"], "TOKEN": self.settings["token"], "ADMINS": ",".join(admins)}
+        return {f"PARLEY_BOT__TELEGRAM__{name}": value for name, value in fields.items()}
 
     def add_user(self, name: str) -> "TelegramPerson":
         user = TelegramPerson(self, next(self.ids), name)

@@ -1,9 +1,10 @@
 """The bot says nothing of what twins settle until their digest. The LLM is scripted."""
 
-from tests.bot.club import Club, be_told, join, see, tap
-from tests.e2e.server import ApiClient, wait_for
+from parley.testing import Move, Scenario
+from parley.testing.bot.club import Club, be_told, join, see, tap
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient
 from tests.e2e.settlers import backdate_decisions
-from tests.fakes.scripted import Move, Scenario
 
 
 def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club) -> None:

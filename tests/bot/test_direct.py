@@ -6,11 +6,12 @@ from typing import Any, cast
 
 import pytest
 
-from tests.bot.club import Club, be_told, join, see, tap
-from tests.bot.network import SeenMessage
+from parley.testing import Move, Scenario, entry
+from parley.testing.bot.club import Club, be_told, join, see, tap
+from parley.testing.bot.network import SeenMessage
+from parley.testing.waiting import wait_for
 from tests.bot.telegram import BOT, MAX_DOWNLOAD, TelegramNetwork, TelegramPerson
-from tests.e2e.server import ApiClient, wait_for
-from tests.fakes.scripted import Move, Scenario, entry
+from tests.e2e.server import ApiClient
 
 UNSPOKEN = "tells the group none of it"
 VAN = "I could lend my van."

@@ -3,11 +3,11 @@
 import pytest
 
 from parley.client.models import RoomState
-from tests.bot.club import Club, be_told, join, see, tap
-from tests.bot.network import ChatUser, SeenMessage
+from parley.testing import Move, Scenario
+from parley.testing.bot.club import Club, be_told, join, see, tap
+from parley.testing.bot.network import ChatUser, SeenMessage
+from parley.testing.waiting import wait_for
 from tests.bot.telegram import BOT, TelegramNetwork, TelegramPerson
-from tests.e2e.server import wait_for
-from tests.fakes.scripted import Move, Scenario
 
 NOT_JOINED = "Cleo, that has not counted, because you have not joined."
 

@@ -6,11 +6,12 @@ from pathlib import Path
 from typing import Any
 
 from parley.rooms.config import DEFAULT_WAIT
-from tests.bot.club import Club, be_told, join, see
+from parley.testing import Move, Scenario
+from parley.testing.bot.club import Club, be_told, join, see
+from parley.testing.waiting import wait_for
 from tests.bot.telegram import TelegramNetwork, TelegramPerson, run_telegram
 from tests.e2e import stores
-from tests.e2e.server import ApiClient, wait_for
-from tests.fakes.scripted import Move, Scenario
+from tests.e2e.server import ApiClient
 
 CLEO = {"type": "user", "date": 1, "sender_user": {"id": 5, "is_bot": False, "first_name": "Cleo"}}
 CALENDAR = (

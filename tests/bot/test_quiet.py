@@ -1,8 +1,9 @@
 """The bot says little: what goes to a direct chat, and what is never edited."""
 
-from tests.bot.club import Club, be_told, join, see, tap
-from tests.e2e.server import ApiClient, wait_for
-from tests.fakes.scripted import Move, Scenario
+from parley.testing import Move, Scenario
+from parley.testing.bot.club import Club, be_told, join, see, tap
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient
 
 EVENING = {"meetings": [{"label": "Karaoke", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
 

@@ -1,7 +1,7 @@
 """In a chat, whoever lets their twin settle small things is left in peace. The LLM's answers are scripted."""
 
-from tests.bot.club import Club, join, see, tap
-from tests.fakes.scripted import Move, Scenario
+from parley.testing import Move, Scenario
+from parley.testing.bot.club import Club, join, see, tap
 
 RENAME = "We rename the folder."
 

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
+from parley.testing.bot.network import SeenMessage
 from serving.bot.messenger import (
     ChatFile,
     ChatOutage,
@@ -20,7 +21,6 @@ from serving.bot.messenger import (
     identify_button,
 )
 from tests.bot.connection import open_bot
-from tests.bot.network import SeenMessage
 from tests.bot.telegram import BOT, MAX_DOWNLOAD, TOKEN, TelegramNetwork, run_telegram
 from tests.fakes.http_server import Answer, HttpServer
 

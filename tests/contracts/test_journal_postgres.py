@@ -17,9 +17,9 @@ from parley.events.room import RoundFailed, RoundStarted, StepStarted, Submitted
 from parley.journal import NewEvent
 from parley.records import Fence
 from parley.rooms.submissions import Reopened
+from parley.testing.waiting import PATIENCE_S
 from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream, turn
 from tests.fakes.room_people import make_config, make_list
-from tests.patience import PATIENCE_S
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ from graph.graphiti_graph import GraphitiGraph
 from parley.events.twin import EntriesLinked, LinkAnswered, Retracted
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
+from parley.testing.scripted.evidence import read_items
 from tests.contracts.facts import ANA, day, list_texts, make_fact
-from tests.fakes.evidence import read_items
 from tests.unit.actors.chat.support import ScriptedModel, call
 from tests.unit.actors.world import TwinWorld
 

@@ -6,9 +6,10 @@ from uuid import uuid4
 
 from websockets.sync.client import ClientConnection, connect
 
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_expecting_error, connect_mcp
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 
 
 async def assert_agents_are_refused(server: RunningServer, who: str, reason: str, skill: str, **arguments: Any) -> None:

@@ -7,8 +7,10 @@ from zipfile import ZipFile
 
 import httpx
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, make_meeting, make_options, wait_for
+from tests.e2e.server import ApiClient, make_meeting, make_options
 
 RETREAT = make_meeting("Retreat", "2027-02-01T09:00:00Z", "2027-02-01T17:00:00Z")
 DAY_AFTER = make_meeting("Later", "2027-02-02T09:00:00Z", "2027-02-02T17:00:00Z")

@@ -8,9 +8,11 @@ import icalendar
 import recurring_ical_events
 
 from parley.client import models
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, list_options, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient, list_options
 
 type Json = dict[str, Any]
 

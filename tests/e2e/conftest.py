@@ -1,6 +1,5 @@
 """Servers that many tests share. Each runs from the first test that needs it to the last."""
 
-import os
 from collections.abc import Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -15,31 +14,24 @@ from parley.client.models import RoomState
 from parley.settings import Settings
 from parley.system.log import LOG_FILE
 from parley.system.processes import find_free_port
-from tests.e2e.forked_server import CAN_FORK, fork_server
-from tests.e2e.selftests import TOKENS_PER_DAY
-from tests.e2e.server import (
-    JULY,
+from parley.testing import ScriptedEndpoint
+from parley.testing.forked_server import CAN_FORK, fork_server
+from parley.testing.server import (
+    NO_COMPACTION,
+    NO_ENTITIES,
+    RUNTIME,
     SINGLE_PROCESS,
-    ApiClient,
     RunningServer,
-    assert_accepted,
     running_server,
     start_server,
-    wait_for,
 )
+from parley.testing.waiting import PATIENCE_S, wait_for
+from tests.e2e.selftests import TOKENS_PER_DAY
+from tests.e2e.server import JULY, ApiClient, assert_accepted
 from tests.e2e.stories import run_and_check
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
-from tests.fakes.scripted import ScriptedEndpoint
 from tests.mail import MailServer
-from tests.patience import PATIENCE_S
-
-RUNTIME = {} if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
-"""For servers whose tests pass either way: one process, unless PARLEY_TEST_RAY is 1."""
-NO_ENTITIES = {"PARLEY_INGESTION__ENTITIES": "false"}
-"""Entity extraction only costs time outside the ingestion tests."""
-NO_COMPACTION = {"PARLEY_ERASURE__REWRITE_AFTER_S": "86400"}
-"""Rewriting the stores' files after an erasure only matters to tests that search them."""
 
 
 @pytest.hookimpl(wrapper=True)

@@ -7,8 +7,8 @@ from typing import Any
 
 import httpx2
 
-from tests.e2e.server import RunningServer
-from tests.patience import PATIENCE_S
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S
 
 
 def load_mcp(server: RunningServer) -> str:

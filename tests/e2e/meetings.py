@@ -3,7 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
-from tests.e2e.server import ApiClient, wait_for
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient
 
 EARLY = "16 June 2026 10:00-11:00"
 LATE = "16 June 2026 15:00-16:00"

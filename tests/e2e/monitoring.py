@@ -4,7 +4,8 @@ from typing import Any
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from tests.e2e.server import ApiClient, wait_for
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient
 
 
 def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """Give a twin something to test itself on, and run the nightly self-test."""
 
-from tests.e2e.server import ApiClient, make_options, wait_for
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, make_options
 
 TOKENS_PER_DAY = 60_000
 

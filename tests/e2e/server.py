@@ -1,137 +1,31 @@
-"""A real server for tests, used over HTTP."""
+"""What tests do with a real server, over HTTP. `parley.testing.server` runs it."""
 
-import json
 import os
-import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 from typing import Any, Self
 
 import httpx
-import psutil
 from pydantic import TypeAdapter
 
 from parley.client import Client, Timeouts
 from parley.client.calls import ServerEvent
 from parley.profile.values import ProfileValue
-from parley.settings import REPOSITORY, Settings
-from parley.system.processes import ProcessId, list_process_tree, read_command_line
+from parley.settings import REPOSITORY
+from parley.testing.server import JUNE
+from parley.testing.waiting import PATIENCE_S, wait_for
 from scenarios.demo.consent import opt_in
-from serving.runtime.lifecycle import MAX_START_S, StartProgress, measure_memory, stop_server
-from tests.e2e.forked_server import CAN_FORK, fork_server
-from tests.patience import PATIENCE_S
 from tests.sse import parse_events
 
-JUNE = "2026-06-01T09:00:00+01:00"
 JULY = "2026-07-06T18:00:00+02:00"
-"""The fixed clocks of the two demo stories."""
-
-SINGLE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
-"""The same routes, twins, rooms and stores without Ray: for tests that are not about processes."""
+"""The fixed clock of the second demo story. That of the first is `JUNE`."""
 
 _TLS = httpx.create_ssl_context()  # or each client would load all root certificates again
-_NOT_INHERITED = ("PARLEY_", "OPENAI_", "ANTHROPIC_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
-
-
-def wait_for[T](poll: Callable[[], T | bool | None], what: str, within_s: float = PATIENCE_S) -> T:
-    """Return the first truthy result of `poll`. Fail after `within_s` seconds."""
-    deadline = time.monotonic() + within_s
-    pause = 0.05
-    while time.monotonic() < deadline:
-        if found := poll():
-            return found
-        time.sleep(pause)
-        pause = min(pause * 1.3, 0.5)  # fast polling would take CPU time from the server
-    raise AssertionError(f"timed out after {within_s:.0f} s: {what}")
-
-
-@dataclass
-class RunningServer:
-    """A server's state folder, base URL, supervisor pid and fixed clock."""
-
-    state: Path
-    url: str
-    pid: int
-    now: str = JUNE
-
-    def descendants(self, prefix: str) -> list[int]:
-        """Return the pids of the server's processes whose command line starts with `prefix`."""
-        return [pid for pid in list_process_tree(self.pid) if read_command_line(pid).startswith(prefix)]
-
-    def find_raylet(self) -> psutil.Process:
-        [pid] = [pid for pid in list_process_tree(self.pid) if "/raylet/raylet" in read_command_line(pid)]
-        return psutil.Process(pid)
-
-    def list_processes(self) -> list[int]:
-        """Return the pids of the supervisor, the embedded stores and all their descendants."""
-        roots = (self.pid, self.store_process("postgres").pid, self.store_process("graph").pid)
-        return [pid for root in roots for pid in list_process_tree(root)]
-
-    def kill_all(self) -> None:
-        """Kill all processes at once with SIGKILL, and wait until they are gone."""
-        processes = [process for process in map(ProcessId.find, self.list_processes()) if process]
-        for process in processes:
-            process.stop(signal.SIGKILL, within_s=0)
-        wait_for(lambda: not any(process.running for process in processes), "the killed processes are gone")
-
-    def wait_while_loading(self, is_done: Callable[[], bool], what: str) -> None:
-        """Wait for as long as the server loads code, however slowly, as `parley serve` does. Fail once it stalls."""
-        progress = StartProgress(time.monotonic())
-
-        def poll() -> bool:
-            reason = progress.check(time.monotonic(), measure_memory(self.pid))
-            assert reason is None, f"the server {reason}: {what}"
-            return is_done()
-
-        wait_for(poll, what, MAX_START_S)
-
-    def store_process(self, name: str) -> ProcessId:
-        """Return the process of the embedded store "postgres" or "graph"."""
-        [pid_file] = (self.state / name).glob("*.pid")
-        found = ProcessId.read(pid_file)
-        assert found is not None, f"{pid_file} names no process"
-        return found
-
-
-@contextmanager
-def running_server(state: Path, now: str = JUNE, **settings: str) -> Generator[RunningServer]:
-    """Run a server for the duration of the block. `settings` are environment variables."""
-    environment = server_environment(state, now, settings)
-    try:
-        if CAN_FORK and SINGLE_PROCESS.items() <= environment.items():
-            server = fork_server(Settings(state=state), environment)
-            yield RunningServer(state, server.url, server.identity.pid, now)
-        else:
-            yield start_server(state, now, **settings)
-    finally:
-        stop_server(Settings(state=state))
-
-
-def start_server(state: Path, now: str = JUNE, **settings: str) -> RunningServer:
-    """Start or find the server of a state folder with `parley serve`. The caller must stop it."""
-    command = [sys.executable, "-m", "serving", "serve"]
-    environment = server_environment(state, now, settings)
-    result = subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)
-    assert result.returncode == 0, f"`parley serve` failed: {result.stderr or result.stdout}"
-
-    info = json.loads((state / "server.json").read_text())
-    return RunningServer(state, info["url"], info["pid"], now)
-
-
-def server_environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
-    inherited = {name: value for name, value in os.environ.items() if not name.startswith(_NOT_INHERITED)}
-    inherited["PARLEY_STORES__RECONCILE"] = "17 0 1 * *"  # at its start, and not in the middle of a test
-    inherited["PARLEY_INGESTION__PLAN_WATCH"] = "17 0 1 * *"
-    inherited["PARLEY_INGESTION__VALUES_DELAY_S"] = "86400"  # not while another test counts LLM calls
-    if os.environ.get("PARLEY_TEST_RAY") == "0":  # faster during development
-        inherited |= SINGLE_PROCESS
-    return inherited | {"PARLEY_STATE": str(state), "PARLEY_NOW": now, "PARLEY_SERVE__PORT": "0", **settings}
 
 
 def summarise_entry(entry: dict[str, Any]) -> str:

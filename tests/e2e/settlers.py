@@ -3,10 +3,11 @@
 from datetime import datetime, timedelta
 
 from parley.client.models import NotificationOut
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.club import Club, resolve
-from tests.e2e.server import JUNE, RunningServer, wait_for
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 
 def backdate_decisions(server: RunningServer, projects: list[str], days: int = 1) -> None:

@@ -18,7 +18,7 @@ from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.events.base import Event
 from parley.journal import NewEvent
-from tests.e2e.server import RunningServer
+from parley.testing.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
 
 JOURNAL = """

@@ -9,10 +9,12 @@ from zipfile import ZipFile
 import pytest
 from websockets.exceptions import InvalidStatus
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.rate_limits import RATES
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import assert_agents_are_refused, make_user_message, open_socket, read_tool
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options
 from tests.openapi import list_operations
 
 type SignedIn = Callable[..., ApiClient]

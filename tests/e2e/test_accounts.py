@@ -7,8 +7,9 @@ from contextlib import ExitStack
 import pytest
 from websockets.sync.client import connect
 
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner
+from tests.e2e.server import ApiClient, assert_problem, get_winner
 from tests.mail import MailServer, find_link, read_text
 
 type SignIn = Callable[..., ApiClient]

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import uuid4
 
+from parley.testing import Call, Scenario, ScriptedLlm
+from parley.testing.server import RunningServer
 from tests.e2e import stores
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.fakes.judgements import judge_all
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 FIELDS = "What kinds of fields belong in a profile on our dating site?"
 BARBECUE = "What would be the best day for my barbecue, and what should be on the menu?"

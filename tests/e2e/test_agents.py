@@ -19,11 +19,12 @@ from mcp.shared.auth import AuthorizationCodeResult, OAuthClientMetadata
 
 from memory.accounts.agents import MAX_AGENTS
 from parley.settings import Settings
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_tool, load_mcp
-from tests.e2e.server import ApiClient, RunningServer, assert_problem
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient, assert_problem
 
 CALLBACK = "http://127.0.0.1:4711/callback"
 LONG_PATH = "/".join(["agent.example", *map(str, range(2000))])

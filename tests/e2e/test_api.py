@@ -4,7 +4,8 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.server import ApiClient, assert_problem, wait_for
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, assert_problem
 from tests.openapi import list_operations
 
 

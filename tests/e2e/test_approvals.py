@@ -14,13 +14,14 @@ from mcp.shared.exceptions import MCPError
 
 from examples import planner as example
 from parley.client import Client, Problem
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp
 from tests.e2e.proposals import agree_all
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient
 from tests.e2e.settlers import backdate_decisions
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
-from tests.patience import PATIENCE_S
 
 FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
 SMALL = "Sort the menu by course."

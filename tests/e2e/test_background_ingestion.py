@@ -8,11 +8,12 @@ import pytest
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.profile.extraction import Author
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import PHOTO, write_files
 from tests.e2e.monitoring import get_connection
-from tests.e2e.server import ApiClient, assert_accepted, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem
 from tests.fakes.http_server import Answer
 from tests.fakes.web_site import page, robots
 

@@ -4,8 +4,9 @@ from uuid import uuid4
 
 import pytest
 
+from parley.testing.waiting import wait_for
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
-from tests.e2e.server import ApiClient, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 
 
 @pytest.fixture(scope="module")

@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 
 from parley.client.models import PlanDecision, RoomState
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import RunningServer, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 HALL = Move("The hall", "- We sing in the hall.")
 STAGE = {"label": "stage", "owner": "Cem", "hours": 30, "last_day": "2026-06-20"}

@@ -5,9 +5,9 @@ from zipfile import ZipFile
 
 import pytest
 
+from parley.testing import ScriptedLlm
 from tests.e2e.exports import make_whatsapp_export
 from tests.e2e.server import ApiClient, assert_problem
-from tests.fakes.scripted import ScriptedLlm
 
 NOTES = """# Notes
 Date: 2026-05-20

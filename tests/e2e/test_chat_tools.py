@@ -1,7 +1,8 @@
 """The chat's tools against real rooms, called directly as the page's buttons do."""
 
+from parley.testing.waiting import wait_for
 from tests.e2e.agent_protocols import read_tool
-from tests.e2e.server import ApiClient, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 
 QUESTION = "Dinner: peanut satay, pizza or sushi?"
 

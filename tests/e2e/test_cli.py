@@ -9,10 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.cli import run_cli
 from tests.e2e.proposals import adopt, agree_all
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 type Parley = Callable[..., str]
 

@@ -7,11 +7,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e import stores
 from tests.e2e.club import MEMBERS, STAGE, Club, Json, cost, meeting, resolve, task
 from tests.e2e.proposals import adopt
-from tests.e2e.server import RunningServer
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 HOW = "How do we hold the concert?"
 CONCERT = resolve(

@@ -10,11 +10,11 @@ from datetime import datetime
 
 import pytest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, NO_COMPACTION, NO_ENTITIES, SINGLE_PROCESS, running_server
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.club import STAGE, Club, cost, meeting, resolve, task
-from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
-from tests.e2e.server import JUNE, SINGLE_PROCESS, running_server, wait_for
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 type Story = Callable[[Club], None]
 type Clubs = dict[Story, Club]

@@ -16,12 +16,13 @@ from evals.cluster.nodes import TOKEN, running_nodes
 from graph.local_neo4j import Neo4jLogin
 from parley.settings import REPOSITORY
 from parley.system.processes import kill_session
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, NO_ENTITIES, RunningServer, server_environment
+from parley.testing.waiting import wait_for
 from tests.cli import run_evals
-from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import JUNE, ApiClient, RunningServer, get_winner, make_options, server_environment, wait_for
+from tests.e2e.server import ApiClient, get_winner, make_options
 from tests.fakes.hanging import hanging
 from tests.fakes.s3_storage import S3Storage
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 from tests.graph_fixtures import NEEDS_NEO4J
 
 SETTINGS = {**NO_ENTITIES, "PARLEY_SERVE__REPLICAS": "2", "PARLEY_RAY__ROOM_HOSTS": "2", "PARLEY_ROOM__ANSWER_S": "300"}

@@ -5,10 +5,12 @@ from typing import Any
 
 import pytest
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.api.conflicts import RECONSIDER
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
+from tests.e2e.server import ApiClient, assert_problem, make_options
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
 QUESTION = "Dinner on Friday at 7pm: pizza or sushi?"

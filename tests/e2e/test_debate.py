@@ -6,10 +6,11 @@ from uuid import uuid4
 import pytest
 
 from parley.client import Problem, models
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient
 
 QUESTION = "Bowling or karaoke?"
 FILES = {"ana": {"a.md": "I love karaoke."}, "ben": {"b.md": "I secretly hate karaoke."}, "cleo": {}}

@@ -7,11 +7,12 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e import stores
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient
 
 HEADLINE = "We cook a stew on 16 June."
 FACTS = {

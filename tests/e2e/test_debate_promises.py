@@ -7,9 +7,11 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted, wait_for
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient, assert_accepted
 
 type Json = dict[str, Any]
 

@@ -10,15 +10,15 @@ import pytest
 
 from parley.events.twin import ChoiceMade, PredictionChecked
 from parley.identity import project_group
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e import stores
 from tests.e2e.club import resolve
 from tests.e2e.mcp_client import call_tool, connect_mcp
-from tests.e2e.server import RunningServer, wait_for
 from tests.e2e.settlers import Settlers, backdate_decisions
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 from tests.mail import MailServer, find_link, read_text
-from tests.patience import PATIENCE_S
 
 KEEPS = Scenario(question="What do we call", answers={"MediatorText": {"keeps_decision": True}})
 

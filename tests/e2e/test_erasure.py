@@ -9,21 +9,18 @@ import pytest
 from pyrage import x25519
 
 from parley.events.twin import TimeBooked
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, RunningServer, running_server
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import (
-    SINGLE_PROCESS,
     ApiClient,
-    RunningServer,
     assert_accepted,
     assert_problem,
     make_meeting,
     make_options,
     run_command,
-    running_server,
     summarise_entry,
-    wait_for,
 )
 from tests.e2e.stores import damage_events, disable_compression, events, facts, flush_tables, read_events
 from tests.fakes.http_server import Answer, HttpServer

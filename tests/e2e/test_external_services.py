@@ -5,12 +5,13 @@ from pathlib import Path
 from standardwebhooks import Webhook
 
 from parley.client import Client
-from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, make_options, running_server, wait_for
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, make_options
 from tests.encoders import shipped_embedder
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.mem0_platform import KEY, Mem0Platform
-from tests.fakes.scripted import ScriptedEndpoint
 from tests.fakes.web_site import web_site
 
 PROFILE = b"""<!doctype html><html><body>

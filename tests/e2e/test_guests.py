@@ -7,10 +7,12 @@ from contextlib import closing
 import pytest
 from websockets.exceptions import InvalidStatus
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import assert_agents_are_refused, open_socket, use
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir, offer
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 
 
 @pytest.fixture

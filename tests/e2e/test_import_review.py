@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 
 from parley.client import models
+from parley.testing.server import RunningServer
 from tests.cli import run_cli
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted
+from tests.e2e.server import ApiClient, assert_accepted
 
 EARLIER = {"old.md": "Date: 2026-01-10\n\nI love jazz. I love camping.\n"}
 CHANGED = {"new.md": "Date: 2026-05-20\n\nI love tea. I love jazz. I hate camping. I am allergic to celery.\n"}

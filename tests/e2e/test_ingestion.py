@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from parley.settings import REPOSITORY
+from parley.testing import Scenario, ScriptedLlm
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import (
@@ -21,7 +22,6 @@ from tests.e2e.exports import (
     write_files,
 )
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem
-from tests.fakes.scripted import Scenario, ScriptedLlm
 
 
 @pytest.fixture(scope="module")

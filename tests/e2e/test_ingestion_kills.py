@@ -10,6 +10,9 @@ from typing import Any
 import httpx
 import pytest
 
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import SINGLE_PROCESS, RunningServer, running_server
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import (
@@ -20,8 +23,7 @@ from tests.e2e.exports import (
     make_twitter_archive,
     make_whatsapp_export,
 )
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_accepted, running_server, wait_for
-from tests.fakes.scripted import ScriptedEndpoint
+from tests.e2e.server import ApiClient, assert_accepted
 
 PERSON = "ilsa"
 NAME = "Ilsa Berg"

@@ -12,12 +12,13 @@ from icalendar import Calendar
 from websockets.exceptions import InvalidStatus
 
 from parley.client import AsyncClient, Problem
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S
 from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_meeting
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient, assert_problem, make_meeting
 
 ANA = "ana-apis"
 BEN = "ben-apis"

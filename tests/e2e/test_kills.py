@@ -12,21 +12,14 @@ import pytest
 
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.system.processes import ProcessId
+from parley.testing import Call, Scenario, ScriptedLlm
+from parley.testing.server import RunningServer, start_server
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
 from tests.e2e.monitoring import wait_for_outage
-from tests.e2e.server import (
-    ApiClient,
-    RunningServer,
-    assert_accepted,
-    assert_problem,
-    get_winner,
-    make_options,
-    start_server,
-    wait_for,
-)
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, get_winner, make_options
 from tests.fakes.hanging import hanging
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 ROUNDS = 2
 

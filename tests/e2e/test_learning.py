@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Scenario, ScriptedLlm, entry
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry
-from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 

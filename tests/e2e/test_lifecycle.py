@@ -10,9 +10,10 @@ import psutil
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
 from parley.system.processes import list_process_tree, read_command_line
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S
 from tests.e2e.conftest import Startup
-from tests.e2e.server import ApiClient, RunningServer
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient
 
 GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
 RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"

@@ -7,9 +7,11 @@ from uuid import uuid4
 import httpx
 import pytest
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir, offer
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 
 type Link = dict[str, str]
 

@@ -15,15 +15,15 @@ from ingestion.parsers.registry import parse_file
 from parley.clock import FixedClock
 from parley.settings import CalendarSettings
 from parley.system.processes import find_free_port
+from parley.testing import Scenario, ScriptedLlm, entry
+from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e.agent_protocols import read_tool
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
-from tests.e2e.server import ApiClient, assert_problem, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
-from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
-from tests.patience import PATIENCE_S
 from tests.unit.parsers.builders import make_parse_options
 
 DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}

@@ -5,10 +5,12 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
+from parley.testing import Scenario, ScriptedLlm, entry
+from parley.testing.scripted.model import read_call
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, assert_problem
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
-from tests.fakes.scripted import Scenario, ScriptedLlm, entry
-from tests.fakes.scripted.model import read_call
 
 KEY = "sk-never-shown-again"
 OPERA = "Für die Oper würde ich meilenweit laufen."

@@ -6,9 +6,8 @@ from contextlib import closing
 
 import pytest
 
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, RunningServer, running_server
 from tests.e2e.choir import Choir, offer
-from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
 from tests.e2e.stores import disable_compression, flush_tables
 from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request

@@ -9,15 +9,16 @@ from uuid import uuid4
 
 import pytest
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
 from serving.integrations.toolset import ASSISTANT_TOOLS, PLANNER_TOOLS, TOOLS
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
 from tests.e2e.proposals import adopt, agree_all
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient
 from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
-from tests.patience import PATIENCE_S
 
 ALLERGY = "Is there anything you cannot eat?"
 

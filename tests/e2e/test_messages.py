@@ -9,8 +9,9 @@ from zipfile import ZipFile
 import pytest
 
 from parley.client import Problem
+from parley.testing.server import RunningServer
 from tests.e2e import stores
-from tests.e2e.server import ApiClient, RunningServer, get_winner
+from tests.e2e.server import ApiClient, get_winner
 
 CHAT = """\
 13/03/2026, 10:00 - Bo: I love hiking.

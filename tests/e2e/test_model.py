@@ -7,10 +7,12 @@ import pytest
 
 from evals.temporary_server import wait_until
 from parley.client.models import CompletionMessage
+from parley.testing import Scenario, ScriptedLlm
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.food_diary import ALLERGIC
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Scenario, ScriptedLlm
+from tests.e2e.server import ApiClient
 
 ANA = "ana-modelled"
 BEN = "ben-modelled"

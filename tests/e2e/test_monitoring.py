@@ -11,9 +11,10 @@ from graph import embedded_falkordb
 from memory import embedded_postgres
 from parley.client.models import GoldenFact, ReconciliationReport
 from parley.settings import REPOSITORY
+from parley.testing.waiting import wait_for
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.monitoring import read_metric
-from tests.e2e.server import ApiClient, make_options, wait_for
+from tests.e2e.server import ApiClient, make_options
 from tests.e2e.stores import facts, memories
 
 NOTES = "I love rowing.\n\nI hate golf.\n\nI love eels.\n\nMy boat is called Gaivota.\n"

@@ -7,9 +7,11 @@ from datetime import date
 import pytest
 
 from parley.client.models import ChatOpening, OpeningQuestion
+from parley.testing import Scenario, ScriptedEndpoint, entry
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
-from tests.fakes.scripted import Scenario, ScriptedEndpoint, entry
+from tests.e2e.server import ApiClient, assert_problem
 
 
 @pytest.fixture

@@ -14,16 +14,18 @@ import pytest
 from graph import embedded_falkordb
 from parley.events.imports import EntitiesFound
 from parley.settings import Settings
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import SINGLE_PROCESS, RunningServer, running_server
+from parley.testing.waiting import wait_for
 from serving.maintenance.backup import create_backup
 from tests.e2e.food_diary import QUESTION
 from tests.e2e.monitoring import get_connection, wait_for_outage
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_problem, running_server, wait_for
+from tests.e2e.server import ApiClient, assert_problem
 from tests.e2e.stores import read_events
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.fakes.relay import Relay
 from tests.fakes.s3_storage import S3Storage
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
 from tests.fakes.web_site import page, web_site
 from tests.graph_fixtures import WordsEmbedder
 

@@ -7,12 +7,12 @@ from typing import Any
 import httpx
 import pytest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
 from serving.auth.tokens import issue_local_token
 from serving.cli.console import describe_costs
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.food_diary import ALLERGIC
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 OWN_BUDGET = 60_000
 SERVER_BUDGET = 200_000

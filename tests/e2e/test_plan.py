@@ -8,10 +8,12 @@ import pytest
 
 from parley.client import models
 from parley.identity import is_pseudonym
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.choir import Choir, offer
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient, assert_problem
 
 CONCERT = Move(
     "We give a concert.",

@@ -2,9 +2,11 @@
 
 import pytest
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.cli import run_cli
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 DARTS = {"label": "Darts", "start": "2026-06-08T19:00", "end": "2026-06-08T21:00", "repeats": "FREQ=WEEKLY"}
 

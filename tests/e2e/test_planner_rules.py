@@ -7,10 +7,11 @@ from uuid import uuid4
 import pytest
 
 from parley.client import Client, Problem
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.proposals import agree_all
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I love hiking."}, "tom": {}}
 STATIC = {"title": "The website", "text": "- It is static, with no database.\n- It is in English."}

@@ -9,10 +9,11 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from memory.journal.planners import MAX_PLANNERS
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.mcp_client import call_tool, connect_mcp
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options
+from tests.e2e.server import ApiClient, assert_problem, make_options
 
 DINNER = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
 QUESTION = "What do you love?"

@@ -13,10 +13,11 @@ from a2a.types import TaskState
 from a2a.utils import errors
 
 from parley.client import Problem
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.proposals import adopt, agree_all
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
 CRUISE = {"title": "A cruise", "text": "- Satay with peanuts"}

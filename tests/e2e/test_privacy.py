@@ -14,19 +14,12 @@ import pytest
 
 from parley.events.twin import ResultRemembered
 from parley.profile.base import Audience
+from parley.testing.server import NO_COMPACTION, NO_ENTITIES, SINGLE_PROCESS, RunningServer, running_server
+from parley.testing.waiting import wait_for
 from scenarios.demo.consent import release_all
 from serving.auth.tokens import issue_local_token
 from tests.e2e import stores
-from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
-from tests.e2e.server import (
-    SINGLE_PROCESS,
-    ApiClient,
-    RunningServer,
-    assert_problem,
-    make_options,
-    running_server,
-    wait_for,
-)
+from tests.e2e.server import ApiClient, assert_problem, make_options
 from tests.e2e.stores import read_events
 from tests.e2e.twin_exports import fetch_export, post_import
 from tests.fakes.echo import PROSE, echo_answer

@@ -4,8 +4,10 @@ from contextlib import closing
 
 import pytest
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, make_options, wait_for
+from tests.e2e.server import ApiClient, assert_problem, get_winner, make_options
 
 
 @pytest.fixture(scope="module")

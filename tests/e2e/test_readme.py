@@ -16,10 +16,9 @@ from unittest.mock import patch
 import pytest
 
 from parley.settings import REPOSITORY, load_settings
+from parley.testing.server import JUNE, NO_ENTITIES, SINGLE_PROCESS, server_environment
 from serving.runtime.record import find_server
 from tests.cli import run_cli
-from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment
 
 
 def read_blocks(page: str, language: str) -> str:

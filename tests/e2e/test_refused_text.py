@@ -6,8 +6,8 @@ from uuid import uuid4
 
 import pytest
 
+from parley.testing import Scenario, ScriptedLlm
 from tests.e2e.server import ApiClient, assert_problem, get_winner
-from tests.fakes.scripted import Scenario, ScriptedLlm
 
 REFUSED = "I gave evidence about the assault."
 GREETING = "Good morning."

@@ -5,9 +5,10 @@ from itertools import count
 
 import pytest
 
-from tests.e2e.server import ApiClient, assert_problem, wait_for
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm
-from tests.fakes.scripted.twin import rate_words
+from parley.testing import Call, Scenario, ScriptedLlm
+from parley.testing.scripted.twin import rate_words
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, assert_problem
 
 _NUMBERS = count(1)
 _TASTES = ("karaoke", "sushi", "jazz", "chess")

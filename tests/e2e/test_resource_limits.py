@@ -16,18 +16,10 @@ from websockets import ConnectionClosedError
 from websockets.sync.client import connect
 
 from parley.settings import REPOSITORY
-from tests.e2e.conftest import NO_ENTITIES
+from parley.testing.server import JUNE, NO_ENTITIES, SINGLE_PROCESS, RunningServer, server_environment
+from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e.food_diary import QUESTION
-from tests.e2e.server import (
-    JUNE,
-    SINGLE_PROCESS,
-    ApiClient,
-    RunningServer,
-    assert_problem,
-    server_environment,
-    wait_for,
-)
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient, assert_problem
 
 _UNSHARE = "unshare --user --map-root-user --mount"
 _ON_A_SMALL_DISK = """

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint, entry
 from tests.cli import run_evals
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint, entry
 
 DISPUTE = """
 id: bees

@@ -3,8 +3,9 @@
 from datetime import datetime, timedelta
 from typing import Any
 
+from parley.testing.waiting import wait_for
 from tests.e2e.agent_protocols import read_tool
-from tests.e2e.server import ApiClient, assert_problem, find_time, make_options, wait_for
+from tests.e2e.server import ApiClient, assert_problem, find_time, make_options
 
 DINNER = "What do we eat: sushi, pizza or burgers?"
 

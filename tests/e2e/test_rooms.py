@@ -8,9 +8,9 @@ import pytest
 
 from parley.client.calls import ServerEvent
 from parley.client.models import OwnVerdict
+from parley.testing import Scenario, ScriptedLlm, entry
 from tests.e2e.exports import make_busy_calendar
 from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_meeting, make_options
-from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DATED = "Date: 2026-05-20\n\n"
 LIKES_SUSHI = DATED + "I love sushi.\nI like pizza.\n"

@@ -4,8 +4,10 @@ import pytest
 
 from parley.client import Client, Problem
 from parley.identity import project_group
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, wait_for
+from tests.e2e.server import ApiClient, assert_problem, get_winner
 from tests.e2e.stores import facts, find_tables_holding
 
 

@@ -7,9 +7,10 @@ from threading import Event
 
 import pytest
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 FACTS = {"tasks": [{"label": "Print the scores", "owner": "Ben", "hours": 1}]}
 

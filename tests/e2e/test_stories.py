@@ -6,11 +6,11 @@ from pathlib import Path
 from parley.client import Client
 from parley.client.models import RoomState
 from parley.settings import REPOSITORY
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, RunningServer
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.story import Expectation, list_stories, load_story
-from tests.e2e.server import JUNE, RunningServer
 from tests.e2e.stories import run_and_check
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 
 def test_all_bundled_stories_are_covered() -> None:

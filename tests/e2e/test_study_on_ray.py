@@ -9,9 +9,10 @@ import pytest
 
 from evals.cluster.nodes import TOKEN, running_nodes
 from parley.system.processes import kill_session
+from parley.testing import ScriptedEndpoint
+from parley.testing.waiting import wait_for
 from scenarios.studies import StudyResults, read_study, run_study
-from tests.e2e.server import REPOSITORY, wait_for
-from tests.fakes.scripted import ScriptedEndpoint
+from tests.e2e.server import REPOSITORY
 
 STUDY = """
 title: Two nodes

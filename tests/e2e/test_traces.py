@@ -4,10 +4,11 @@ import json
 
 import pytest
 
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.mcp_client import connect_mcp
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.mail import MailServer, find_link, read_text
 
 pytestmark = pytest.mark.usefixtures("llm")

@@ -10,13 +10,14 @@ import psutil
 import pytest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import NO_COMPACTION, NO_ENTITIES, RunningServer, running_server
+from parley.testing.waiting import wait_for
 from scenarios.demo.command import list_twin_actors
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
-from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
 from tests.e2e.food_diary import ALLERGIC
-from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
+from tests.e2e.server import ApiClient, get_winner
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 ANA = "ana-dinner"
 BEN = "ben-dinner"

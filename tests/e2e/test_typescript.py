@@ -10,7 +10,8 @@ from pathlib import Path
 import pytest
 
 from parley.settings import REPOSITORY
-from tests.e2e.server import ApiClient, RunningServer
+from parley.testing.server import RunningServer
+from tests.e2e.server import ApiClient
 
 TSC = "node_modules/typescript/bin/tsc"
 pytestmark = pytest.mark.lacking(

@@ -23,11 +23,13 @@ from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.settings import REPOSITORY
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import RunningServer, running_server
+from parley.testing.waiting import wait_for
 from serving.stores.room_index import load_listed_rooms
 from tests.e2e import stores
-from tests.e2e.server import ApiClient, RunningServer, get_winner, run_command, running_server, wait_for
+from tests.e2e.server import ApiClient, get_winner, run_command
 from tests.fakes.events import AT
-from tests.fakes.scripted import ScriptedEndpoint
 from tests.releases import plans
 from tests.releases.events import place_samples, store_old_events
 from tests.releases.state import (

@@ -8,7 +8,8 @@ import pytest
 from pypdf import PdfWriter
 
 from parley.settings import REPOSITORY
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem
+from parley.testing.server import RunningServer
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem
 
 LIKES = "Date: 2026-05-20\n\nI love {thing}.\n"
 

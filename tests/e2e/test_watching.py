@@ -6,12 +6,14 @@ from contextlib import closing
 import pytest
 
 from parley.client import models
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e import stores
 from tests.e2e.choir import Choir, offer
 from tests.e2e.selftests import enter_likings
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
-from tests.fakes.scripted.watching import STEP, notice_words
+from tests.e2e.server import ApiClient, assert_problem
+from tests.fakes.watching import STEP, notice_words
 from tests.mail import MailServer, find_link, read_text
 
 FLOOD = "The hall has had a zqflood."

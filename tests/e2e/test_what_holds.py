@@ -11,13 +11,14 @@ from uuid import uuid4
 
 import pytest
 
+from parley.testing import Scenario, ScriptedEndpoint, entry
+from parley.testing.waiting import wait_for
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import make_busy_calendar
-from tests.e2e.server import ApiClient, assert_accepted, wait_for
+from tests.e2e.server import ApiClient, assert_accepted
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
-from tests.fakes.scripted import Scenario, ScriptedEndpoint, entry
 from tests.fakes.web_site import page
 from tests.integration.imports import message, telegram
 

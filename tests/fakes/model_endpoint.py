@@ -22,7 +22,7 @@ from itertools import batched
 from typing import Any
 from uuid import uuid4
 
-from evals.local_endpoint import find_schema_name, list_tool_names
+from parley.testing.endpoint import find_schema_name, list_tool_names
 from tests.fakes.http_server import LocalServer, QuietHandler
 
 

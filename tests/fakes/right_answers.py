@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from evals.local_endpoint import find_schema_name
+from parley.testing.endpoint import find_schema_name
 
 _STATEMENTS = [
     {

@@ -22,7 +22,6 @@ from actors.representing.judging.request import MatchRequest
 from actors.representing.prompts import OBJECTION_PROMPT
 from actors.representing.speaking import WRITE_OBJECTION, WRITE_TURN
 from actors.representing.speaking_llm import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
-from evals.local_endpoint import find_schema_name
 from ingestion.extraction.appointments import READ_APPOINTMENTS
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROBE_TEXT, PROPOSE, READ_FACTS
@@ -36,6 +35,7 @@ from parley.profile.calendars import Busy
 from parley.records import Evidence
 from parley.rooms.debate import Source
 from parley.rooms.submissions import PlanSubmitted
+from parley.testing.endpoint import find_schema_name
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT

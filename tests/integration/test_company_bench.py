@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 
 def chat(call: Call) -> str:

@@ -9,8 +9,8 @@ from unittest.mock import patch
 import pytest
 
 from parley.settings import REPOSITORY, Settings, load_settings
+from parley.testing.waiting import wait_for
 from tests.deploy_files import services
-from tests.e2e.server import wait_for
 
 MINIMAL_ENV = {"PATH": os.environ["PATH"]}
 COMPOSE = next(

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from parley.testing import Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 CASE = {
     "id": "hut",

@@ -7,9 +7,8 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
-from tests.fakes.scripted.scenario import Call
 
 TEAM = {
     "name": "garden",

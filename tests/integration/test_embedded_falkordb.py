@@ -16,7 +16,7 @@ import redis
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from parley.system.processes import ProcessId, ServerFailed
-from tests.patience import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """

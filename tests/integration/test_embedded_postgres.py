@@ -18,7 +18,7 @@ from memory import embedded_postgres
 from memory.postgres import Connection, Postgres
 from parley.errors import SyncError
 from parley.system.processes import ProcessId, ServerFailed
-from tests.patience import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """

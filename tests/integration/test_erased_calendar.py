@@ -14,11 +14,11 @@ from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
 from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.rooms.debate import DisclosureChange
+from parley.testing import ScriptedLlm
 from serving.erasure.receipts import ErasureTarget
 from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.debaters import Debater
 from tests.fakes.room_people import make_config
-from tests.fakes.scripted import ScriptedLlm
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness

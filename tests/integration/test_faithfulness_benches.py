@@ -7,8 +7,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:

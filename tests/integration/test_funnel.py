@@ -10,8 +10,9 @@ import pytest
 
 from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId
+from parley.testing.server import JUNE, SINGLE_PROCESS, server_environment
+from parley.testing.waiting import wait_for
 from serving.runtime.record import find_supervisor
-from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment, wait_for
 from tests.fakes.tailscale import install_tailscale, read_funnel_pid
 
 

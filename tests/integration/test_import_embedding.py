@@ -9,9 +9,9 @@ from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
 from offline.fallback import build_extractor, build_twin_jobs
 from parley.identity import person_group
+from parley.testing import ScriptedLlm
 from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.encoders import RememberingEmbedder
-from tests.fakes.scripted.model import ScriptedLlm
 from tests.integration.imports import build_file, receive
 from tests.integration.twin_fixtures import open_harness
 

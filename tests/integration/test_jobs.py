@@ -12,7 +12,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job
 from memory.journal.uploads import READ_FILE_TASK, FileKey
 from memory.postgres import Connection, Postgres
-from tests.patience import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S
 from tests.stores_fixtures import get_conninfo
 
 

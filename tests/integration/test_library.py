@@ -18,12 +18,12 @@ import nbformat
 import pytest
 from nbclient import NotebookClient
 
-from evals.local_endpoint import EndpointResponse, build_completion, build_error, find_schema_name
 from parley import Twin, decide
 from parley.errors import LlmError
 from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, ScriptedLlm, entry
+from parley.testing import Move, Scenario, ScriptedEndpoint, ScriptedLlm, entry
+from parley.testing.endpoint import EndpointResponse, build_completion, build_error, find_schema_name
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"

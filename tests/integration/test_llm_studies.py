@@ -16,8 +16,8 @@ from nbclient import NotebookClient
 
 from evals.negotiation.disputes import DISPUTES
 from parley.settings import REPOSITORY
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
 from scenarios.studies import NegotiationStudy, StudyResults, estimate_study, read_study, report, run_study
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
 
 PEOPLE = {"Ana": "I love sailing.", "Ben": "I love chess. I hate sailing.", "Cleo": "I love chess."}
 OUTING = {"title": "Outing", "question": "What do we do?", "options": ["Sailing", "Chess"], "answer": "Chess"}

@@ -16,9 +16,9 @@ from negotiation.rooms import Rooms
 from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.llm.cause import Cause, Priority, bind_cause
+from parley.testing.waiting import PATIENCE_S
 from serving.stores.room_views import SharedRoomViews
 from tests.fakes.room_people import make_config, make_list
-from tests.patience import PATIENCE_S
 
 pytestmark = pytest.mark.asyncio(loop_scope="session")
 

@@ -31,11 +31,11 @@ from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.people import Person
 from parley.settings import load_settings
+from parley.testing.waiting import PATIENCE_S
 from serving.composition import Adapters
 from serving.workers import scheduler
 from serving.workers.scheduler import Scheduler
 from serving.workers.watched_folder import FolderWatcher
-from tests.patience import PATIENCE_S
 from tests.stores_fixtures import get_conninfo
 
 _numbers = count()

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from parley.testing import Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 
 def run(folder: Path, *command: str) -> dict[str, Any]:

@@ -6,9 +6,9 @@ from unittest.mock import patch
 import pytest
 
 from parley.errors import LlmUnavailable
+from parley.testing import ScriptedLlm
 from serving.composition import Adapters
 from serving.workers.periodic import summarise_sessions
-from tests.fakes.scripted import ScriptedLlm
 from tests.integration.twin_fixtures import open_harness
 
 MESSAGES = (

@@ -16,7 +16,7 @@ from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel

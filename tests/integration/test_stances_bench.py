@@ -8,8 +8,8 @@ import yaml
 
 from evals.stances import CASES
 from evals.stances.minutes import Case, Minutes
+from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 FILLER = " That is how it has been for a long while." * 4
 MEETINGS = {

@@ -14,7 +14,7 @@ import redis.asyncio
 from graph import embedded_falkordb
 from memory.redis_streams import RedisStreams
 from parley.system.processes import ProcessId, ServerFailed
-from tests.patience import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S
 
 
 @pytest.fixture

@@ -32,6 +32,7 @@ from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent, select_events
 from parley.ports import ChatMessage, NewMemory
 from parley.profile.extraction import Extraction
+from parley.testing import ScriptedLlm
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.portability.export import write_export
@@ -42,7 +43,6 @@ from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
-from tests.fakes.scripted import ScriptedLlm
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import build_file, events, receive

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from parley.testing import Scenario, ScriptedEndpoint
 from tests.cli import run_evals
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
-from tests.fakes.scripted.watching import notice_words
+from tests.fakes.watching import notice_words
 
 FILES = {
     "month": {

@@ -7,12 +7,12 @@ import pytest
 from playwright.sync_api import expect
 from rich.console import Console
 
+from parley.testing import Move, Scenario, ScriptedEndpoint, entry
+from parley.testing.server import RunningServer, running_server
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import RunningServer, running_server
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
-from tests.fakes.scripted.watching import notice_words
+from tests.fakes.watching import notice_words
 
 NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
 GADGET = "It compares your face with the picture on your member's card."

@@ -5,9 +5,11 @@ import asyncio
 import tempfile
 from pathlib import Path
 
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import running_server
+from parley.testing.waiting import wait_for
 from tests.contracts.sample_events import list_project_events, list_room_events, list_twin_events
-from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
-from tests.fakes.scripted import ScriptedEndpoint
+from tests.e2e.server import ApiClient, get_winner
 from tests.releases.state import (
     ANA,
     BEN,

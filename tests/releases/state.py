@@ -9,7 +9,8 @@ from pydantic import BaseModel
 
 from memory import embedded_postgres
 from memory.postgres import MIGRATIONS
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, get_winner
+from parley.testing.server import SINGLE_PROCESS
+from tests.e2e.server import ApiClient, get_winner
 
 RELEASES = Path(__file__).parent
 SETTINGS = SINGLE_PROCESS | {"PARLEY_INGESTION__ENTITIES": "false"}

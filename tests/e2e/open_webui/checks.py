@@ -9,10 +9,12 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from parley.settings import REPOSITORY
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.open_webui.driver import WebUiAccount, WebUiChat, run_open_webui
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 NAME = "Zoë Sousa"
 HOW_TO = (REPOSITORY / "docs/how-to/connect-an-agent.md").read_text()

@@ -12,7 +12,7 @@ from typing import Any
 import httpx
 
 from parley.system.processes import find_free_port
-from tests.e2e.server import wait_for
+from parley.testing.waiting import wait_for
 
 SETTINGS = {
     "OFFLINE_MODE": "true",

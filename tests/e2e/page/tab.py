@@ -4,7 +4,7 @@ from pathlib import Path
 
 from playwright.sync_api import Locator, Page, ViewportSize, expect
 
-from tests.patience import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S
 
 TIMEOUT_MS = PATIENCE_S * 1000
 DESKTOP = ViewportSize(width=1160, height=720)

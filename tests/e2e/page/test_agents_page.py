@@ -7,10 +7,11 @@ import pytest
 from playwright.sync_api import expect
 
 from parley.settings import Settings
+from parley.testing.server import RunningServer
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 
 CALLBACK = "https://agent.example/back"
 

@@ -17,13 +17,13 @@ from playwright.sync_api import Browser, expect
 
 from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId, find_free_port
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, NO_ENTITIES, RUNTIME, server_environment
+from parley.testing.waiting import wait_for
 from serving.runtime.lifecycle import stop_server
 from serving.runtime.record import find_server
 from tests.browser_fixtures import CHROMIUM
-from tests.e2e.conftest import NO_ENTITIES, RUNTIME
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import JUNE, server_environment, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 from tests.fakes.tailscale import HOST, install_tailscale, read_funnel_pid
 
 URL = f"https://{HOST}"

@@ -2,9 +2,10 @@
 
 from playwright.sync_api import Locator, expect
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 SCREEN = 844
 QUESTION = "How do we build and host the club's new website, and who does what before the launch?"

@@ -2,9 +2,10 @@
 
 from playwright.sync_api import Route, expect
 
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 NOTES = """My sister Clare lives in Bristol. Her birthday is 14 March, she wants a pottery class.
 

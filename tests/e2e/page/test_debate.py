@@ -5,11 +5,12 @@ from threading import Event
 
 from playwright.sync_api import expect
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint, entry
+from parley.testing.scripted.scenario import Json
+from parley.testing.server import RunningServer
+from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint, entry
-from tests.fakes.scripted.scenario import Json
-from tests.patience import PATIENCE_S
+from tests.e2e.server import ApiClient
 
 QUESTION = "How do we stop fake profiles in our dating app?"
 SAFETY = "Fake profiles are why my friends left other apps, so I want every member checked."

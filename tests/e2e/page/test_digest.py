@@ -4,10 +4,11 @@ from contextlib import closing
 
 from playwright.sync_api import expect
 
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import RunningServer, wait_for
 from tests.e2e.settlers import Settlers
-from tests.fakes.scripted import ScriptedEndpoint
 
 
 def test_the_inbox_shows_a_digest_in_full_with_three_answers(

@@ -6,8 +6,9 @@ from datetime import UTC, datetime
 from parley.events.twin import EntriesLinked
 from parley.identity import twin_address
 from parley.journal import NewEvent
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.e2e.stores import append
 
 AT = datetime(2026, 6, 1, tzinfo=UTC)

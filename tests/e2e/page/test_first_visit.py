@@ -6,11 +6,13 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, Route, expect
 
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.scripted.scenario import Json
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient
 from tests.e2e.stores import find_tables_holding
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
-from tests.fakes.scripted.scenario import Call, Json
 
 POSITIONS = {
     "Nadia": "The shop first. People keep asking to buy our prints.",

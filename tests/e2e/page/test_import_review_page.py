@@ -7,10 +7,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import JUNE, RunningServer
 from tests.cli import run_cli
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import JUNE, ApiClient, RunningServer
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 from tests.whole_days import write_days
 
 CHAT = (

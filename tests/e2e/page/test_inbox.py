@@ -6,8 +6,9 @@ import zipfile
 from icalendar import Calendar
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, list_options
+from tests.e2e.server import ApiClient, assert_problem, list_options
 from tests.mail import MailServer, find_link, read_calendar
 
 ADDRESS = "isolde@example.org"

@@ -6,10 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from parley.testing.server import RunningServer
 from tests.cli import run_cli
 from tests.e2e.opera_model import reply
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.fakes.model_endpoint import ModelEndpoint
 
 WEEKS = 200

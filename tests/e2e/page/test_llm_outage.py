@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from tests.e2e.conftest import NO_ENTITIES
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
+from tests.e2e.server import ApiClient
 from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
 
 SETTINGS = {"PARLEY_MODEL__RETRIES": "0", **NO_ENTITIES, **SINGLE_PROCESS}

@@ -2,8 +2,9 @@
 
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 
 MARKDOWN = """Bring **gloves**, see https://example.org/list.
 - a spade

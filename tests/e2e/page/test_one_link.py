@@ -12,18 +12,15 @@ import pytest
 from playwright.sync_api import Browser, FloatRect, expect
 
 from parley.settings import Settings
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer, server_environment
+from parley.testing.waiting import wait_for
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.page.effort import Newcomer
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import (
-    RunningServer,
-    assert_problem,
-    server_environment,
-    wait_for,
-)
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import assert_problem
 from tests.mail import MailServer, find_link, read_calendar
 
 MAX_RESULT_HEIGHT = 1_200  # pixels

@@ -4,8 +4,9 @@ import re
 
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, make_options
+from tests.e2e.server import ApiClient, make_options
 
 
 def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(

@@ -4,9 +4,10 @@ from datetime import date
 
 from playwright.sync_api import expect
 
+from parley.testing import Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 DRAFT = "hi all, the hall is booked\n\nbring a chair"
 

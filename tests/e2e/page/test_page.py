@@ -10,13 +10,13 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from parley.testing import ScriptedEndpoint
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
 from scenarios.demo.story import load_story
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
+from tests.e2e.server import ApiClient, assert_problem
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
-from tests.fakes.scripted import ScriptedEndpoint
 
 STORY = load_story("barbecue")
 NOTE = "We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people."

@@ -7,13 +7,15 @@ from playwright.sync_api import expect
 
 from memory.jobs import QUEUE
 from parley.settings import Settings
+from parley.testing import Call, Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from serving.runtime.embedded_servers import postgres_source
 from serving.workers.periodic import WATCH_TASK
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.page.effort import Newcomer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 PRICE = "A plot costs 5 euros a year."
 FREE = "Societies pay nothing."

@@ -2,8 +2,9 @@
 
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options
+from tests.e2e.server import ApiClient, assert_problem, make_options
 
 
 def test_privacy_from_onboarding_to_a_deleted_room(

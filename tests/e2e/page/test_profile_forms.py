@@ -5,8 +5,9 @@ from typing import Any, get_args
 from playwright.sync_api import expect
 
 from parley.profile.values import ProfileValue
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 
 REQUIRED_FIELDS = {
     "allergy": {"Allergic to": "kiwi"},

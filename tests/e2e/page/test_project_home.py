@@ -3,9 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient
 
 MAX_PROJECT_HEIGHT = 1_200  # pixels
 DESCRIPTION = "We are three friends who build an app for allotment gardeners."

@@ -4,9 +4,10 @@ from datetime import datetime
 
 from playwright.sync_api import Route, expect
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 MAX_PREVIEW_HEIGHT = 900  # pixels
 

@@ -22,14 +22,14 @@ from PIL import Image
 from playwright.sync_api import Browser, expect
 
 from parley.settings import Settings
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, RunningServer, running_server
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.sessions import issue_sign_in_link
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, wait_for
+from tests.e2e.server import assert_problem
 from tests.fakes.push_service import ALLOW_LOCAL, PushService
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 from tests.mail import MailServer
-from tests.patience import PATIENCE_S
 
 IPHONE = "Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 Version/18.5 Safari/604.1"
 ANDROID = "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36"

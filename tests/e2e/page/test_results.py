@@ -3,8 +3,9 @@
 from playwright.sync_api import expect
 
 from parley.client.models import RoomState
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 
 
 def test_the_form_for_limits_settles_unread_text_and_a_closed_room_keeps_its_record(

@@ -4,10 +4,10 @@ from contextlib import closing
 
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import RunningServer
 
 
 def visit(tab: Tab, choir: Choir, name: str, url: str) -> None:

@@ -2,9 +2,10 @@
 
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
 from tests.e2e.opera_model import KEY, OPERA, reply
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.fakes.model_endpoint import ModelEndpoint
 
 

@@ -2,9 +2,10 @@
 
 from playwright.sync_api import expect
 
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.e2e.server import ApiClient
 
 NOTES = {"ana": {"notes.md": "I love tidy code."}, "ben": {"notes.md": "I love hiking."}}
 SETTLE = "Speak, and settle small things"

@@ -3,8 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
+from parley.testing.server import RunningServer
+from parley.testing.waiting import wait_for
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient
 
 ANA = "ana-shown"
 

@@ -8,11 +8,11 @@ import jwt
 import pytest
 from playwright.sync_api import Route
 
-from tests.e2e.conftest import NO_ENTITIES
+from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
+from parley.testing.waiting import PATIENCE_S
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
+from tests.e2e.server import ApiClient, assert_problem
 from tests.oidc_provider import NEEDS_PROVIDER, run_provider
-from tests.patience import PATIENCE_S
 
 pytestmark = NEEDS_PROVIDER
 

@@ -7,12 +7,13 @@ from threading import Event
 from playwright.sync_api import expect
 
 from parley.settings import REPOSITORY
+from parley.testing import Call, Scenario, ScriptedEndpoint
+from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.fakes.extraction import answer_extraction
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
-from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 FILES = sorted((REPOSITORY / "tests/fixtures/everyday").iterdir())
 PLAIN_STATEMENTS = (

@@ -4,8 +4,10 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from tests.e2e.server import ApiClient, make_meeting, make_options, running_server, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from parley.testing import Move, Scenario, ScriptedEndpoint
+from parley.testing.server import running_server
+from parley.testing.waiting import wait_for
+from tests.e2e.server import ApiClient, make_meeting, make_options
 from tests.releases.plans import ANA, BEN, CEM, DEADLINE, DORA, PROJECT, STATE
 from tests.releases.state import SETTINGS, Release, hash_migrations, save_state
 

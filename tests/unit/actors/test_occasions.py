@@ -10,8 +10,8 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import PlanSubmitted
+from parley.testing import Move, Scenario
 from tests.fakes.room_people import make_config
-from tests.fakes.scripted import Move, Scenario
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out

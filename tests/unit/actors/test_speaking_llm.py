@@ -26,9 +26,9 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Mark, Vote
 from parley.rooms.verdicts import DraftToJudge, TwinVerdicts, Verdict
+from parley.testing import Scenario
 from tests.fakes.events import make_stated
 from tests.fakes.judgements import judge_all
-from tests.fakes.scripted import Scenario
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.keyless import make_question

@@ -18,9 +18,9 @@ from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Span
 from parley.schedule import Period
+from parley.testing import Scenario, ScriptedLlm
 from scenarios.library.volatile.twin import PROJECT, VolatileTwin
-from tests.fakes.scripted import Scenario, ScriptedLlm
-from tests.fakes.scripted.watching import notice_words
+from tests.fakes.watching import notice_words
 from tests.graph_fixtures import WordsEmbedder
 from tests.profiles import NOW
 

@@ -37,6 +37,7 @@ from parley.profile.extraction import Author
 from parley.profile.values import ProfileValue
 from parley.records import Entity, Fact
 from parley.rooms.requests import ListRequest
+from parley.testing import ScriptedLlm
 from parley.text.quotation import name_or_default
 from scenarios.library.volatile.journal import VolatileLeases
 from scenarios.library.volatile.twin import Discard, VolatileMemoryStore
@@ -44,7 +45,6 @@ from serving.stores.plan_store import PlanStore
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
-from tests.fakes.scripted import ScriptedLlm
 from tests.file_events import build_file_events
 from tests.ledgers import append_entry
 from tests.profiles import make_entry

@@ -17,8 +17,8 @@ from parley.llm.queued import RequestQueue
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
 from parley.settings import ModelSettings
+from parley.testing import ScriptedLlm
 from tests.fakes.extraction import CarefulExtraction, claim
-from tests.fakes.scripted.model import ScriptedLlm
 from tests.unit.actors.world import TwinWorld
 
 NOW = datetime(2026, 5, 1, tzinfo=UTC)

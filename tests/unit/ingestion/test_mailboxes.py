@@ -14,9 +14,9 @@ from ingestion.parsers.base import ParsedDocument
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from parley.profile.extraction import Author
+from parley.testing import ScriptedLlm
 from scenarios.library.volatile.importing import GivenFile
 from scenarios.library.volatile.twin import VolatileTwin
-from tests.fakes.scripted.model import ScriptedLlm
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock, TwinWorld
 from tests.unit.ingestion.uploads import item_versions, make_upload

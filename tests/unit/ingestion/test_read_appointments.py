@@ -9,9 +9,9 @@ from graph.projection import build_personal_facts
 from parley.profile.agenda import check_interval
 from parley.profile.extraction import Author
 from parley.schedule import Interval
+from parley.testing import Call, Scenario, ScriptedLlm
 from scenarios.library.volatile.importing import GivenFile
 from scenarios.library.volatile.twin import VolatileTwin
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
 from tests.unit.parsers.builders import NOW

@@ -17,10 +17,10 @@ from parley.plan import ProjectPlan
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, ProfileChanged
+from parley.testing import Move, Scenario
 from serving.notifications.content import describe_debate
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator
 from tests.fakes.room_people import OPENED_AT, make_config
-from tests.fakes.scripted import Move, Scenario
 from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group

@@ -15,7 +15,7 @@ from parley.profile.time import Availability
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import ProfileChanged
 from parley.schedule import Interval, Period, Recurrence
-from tests.fakes.scripted import Move, Scenario, entry
+from parley.testing import Move, Scenario, entry
 from tests.profiles import make_entry, make_profile
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, list_ruled_out

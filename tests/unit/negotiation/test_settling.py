@@ -16,8 +16,8 @@ from parley.events.project import PlanAmended
 from parley.identity import project_address
 from parley.journal import select_events
 from parley.rooms.submissions import Agreed, Objected, Submission
+from parley.testing import Move, Scenario
 from tests.fakes.room_people import make_config
-from tests.fakes.scripted import Move, Scenario
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 

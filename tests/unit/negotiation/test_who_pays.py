@@ -16,7 +16,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Submission, Vote
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
 from tests.unit.privacy.group import Group
 
 ADD_TACOS = Vote(person="cara", proposed={"dinner": (make_option("tacos"),)})

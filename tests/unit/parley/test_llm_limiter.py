@@ -25,8 +25,8 @@ from parley.profile.extraction import Author, Extraction, SourceText
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
 from parley.system.log import bind_scope
+from parley.testing.scripted.model import read_call
 from tests.fakes.extraction import claim
-from tests.fakes.scripted.model import read_call
 from tests.fakes.simulated_provider import (
     MemoryTrafficStore,
     SimulatedProvider,

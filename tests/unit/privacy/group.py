@@ -29,7 +29,7 @@ from parley.rooms.debate import DisclosureChange
 from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld

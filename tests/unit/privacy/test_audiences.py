@@ -12,8 +12,8 @@ from parley.profile.conditions import Conditional
 from parley.profile.entries import Change, Statement
 from parley.profile.sources import TOLD
 from parley.rooms.debate import Withdrawal
+from parley.testing import Scenario
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
-from tests.fakes.scripted import Scenario
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, list_ruled_out

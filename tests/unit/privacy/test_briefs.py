@@ -16,8 +16,8 @@ from parley.journal import select_events
 from parley.ports import ChatModel
 from parley.profile.tastes import Preference
 from parley.schedule import Period
+from parley.testing import Call, Scenario, ScriptedLlm, entry
 from serving.api.planning import BriefFacts, build_sections, word_answer
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group

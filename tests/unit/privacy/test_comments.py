@@ -25,8 +25,8 @@ from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
+from parley.testing import Call, Scenario, entry
 from tests.fakes.extraction import claim
-from tests.fakes.scripted import Call, Scenario, entry
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out

@@ -14,7 +14,7 @@ from parley.posts import build_message_events
 from parley.profile.sources import TOLD
 from parley.rooms.debate import Message, SpeakingMode
 from parley.rooms.submissions import Joined, PauseEnded, ProfileChanged
-from tests.fakes.scripted import Move, Scenario
+from parley.testing import Move, Scenario
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group

@@ -17,9 +17,9 @@ from parley.rooms.public_poll import PollRow
 from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.submissions import CloseRequested, Left, ListsReviewed, Removed, Reopened, RoomCancelled
 from parley.schedule import span_days
+from parley.testing import Scenario
 from tests.fakes.judgements import judge_all
 from tests.fakes.room_people import make_list
-from tests.fakes.scripted import Scenario
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll
 

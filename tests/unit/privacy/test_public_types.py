@@ -16,13 +16,12 @@ from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question, Turnout
 from parley.rooms.public import Public
 from parley.rooms.verdicts import Breach, DraftToJudge, Verdict
+from parley.testing import Call, Scenario
 from serving.api.proposals import ProposalStatus, VoteOut
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
 from tests.fakes.judgements import REASON, judge_all
 from tests.fakes.room_people import view_openly
-from tests.fakes.scripted import Scenario
-from tests.fakes.scripted.scenario import Call
 from tests.unit.negotiation.outing import Outing
 from tests.unit.privacy.group import Group
 

@@ -6,7 +6,7 @@ import pytest
 
 from actors.representing.brief import TwinAnswer
 from parley.chat import Answer
-from tests.fakes.scripted import Scenario
+from parley.testing import Scenario
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 

@@ -7,8 +7,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from negotiation.view import RoomState
+from parley.testing import Scenario
 from tests.fakes.judgements import judge_all
-from tests.fakes.scripted import Scenario
 from tests.unit.privacy.group import Group, list_ruled_out
 
 ANA = "I love sushi.\n\nI am allergic to peanuts.\n"

@@ -18,7 +18,7 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Statement
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group
 

@@ -14,8 +14,8 @@ from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.work import Capacity
 from parley.rooms.submissions import CloseRequested, Joined
+from parley.testing import Call, Scenario, entry
 from tests.fakes.judgements import judge_all
-from tests.fakes.scripted import Call, Scenario, entry
 from tests.unit.privacy.group import Group, add_entry
 from tests.unit.rating.decisions import (
     DINNER,

@@ -21,8 +21,8 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.verdicts import NIGHT_EVIDENCE, DraftToJudge
 from parley.schedule import Period, Recurrence
+from parley.testing import ScriptedLlm
 from tests.fakes.judgements import judge_all
-from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.rating.fixtures import (

@@ -7,8 +7,8 @@ import pytest
 
 from evals.negotiation.disputes import DISPUTES
 from evals.negotiation.disputes.readers import grade_records
+from parley.testing import Call, Scenario, ScriptedLlm
 from scenarios.studies.negotiations.disputes import Dispute, read_disputes
-from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 (DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")
 

@@ -5,10 +5,10 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
+from parley.testing.waiting import PATIENCE_S
 from serving.api.chat import wake_twin
 from serving.bot.messenger import Incoming
 from serving.bot.runner import _receive
-from tests.patience import PATIENCE_S
 
 
 async def test_typing_wakes_a_twin_and_holds_up_no_other_update() -> None:

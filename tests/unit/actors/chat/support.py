@@ -11,8 +11,8 @@ from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
-from tests.fakes.evidence import read_items
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
+from parley.testing.scripted.evidence import read_items
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.world import TwinWorld
 

@@ -13,8 +13,8 @@ from parley.events.twin import ResultRemembered
 from parley.identity import project_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage
+from parley.testing import ScriptedLlm
 from tests.fakes.events import FILE, make_chunk
-from tests.fakes.scripted import ScriptedLlm
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 

@@ -8,7 +8,7 @@ import pytest
 from actors.chatting.commands import CAN_BE_UNDONE
 from actors.chatting.confirmation import UNCLEAR_AUTHOR
 from parley.errors import RetrievalError
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import (
     ScriptedModel,
     list_profile,

@@ -17,10 +17,10 @@ from parley.errors import LlmUnavailable
 from parley.identity import project_group
 from parley.profile.extraction import Extraction
 from parley.records import Entity, Fact
+from parley.testing.scripted.evidence import read_items
 from parley.text import credentials
 from parley.text.caches import clear_caches
 from parley.text.words import fold_text
-from tests.fakes.evidence import read_items
 from tests.profiles import NOW
 from tests.unit.actors.chat.support import ScriptedModel, call, make_world, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld

@@ -10,7 +10,7 @@ from actors.knowing.profile.corrections import list_corrected_views
 from offline.fallback import build_answerer, build_extractor
 from parley.chat import Answer
 from parley.profile.tastes import Preference
-from tests.fakes.scripted import Scenario, entry
+from parley.testing import Scenario, entry
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, script_citation, script_command, send
 from tests.unit.actors.world import TwinWorld

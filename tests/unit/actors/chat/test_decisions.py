@@ -12,7 +12,7 @@ from parley.events.twin import ResultRemembered
 from parley.journal import NewEvent
 from parley.posts import build_message_events
 from parley.rooms.debate import Message
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.ledgers import make_amendment
 from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld

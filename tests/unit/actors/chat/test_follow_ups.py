@@ -9,7 +9,7 @@ from memory.retrieval.namespace import Namespace
 from parley.events.twin import Retracted
 from parley.profile.facts import PersonalFact
 from parley.rooms.debate import DisclosureChange
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import ScriptedModel, make_world, script_citation, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 

@@ -20,8 +20,8 @@ from parley.profile.entries import Profile
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
+from parley.testing.scripted.evidence import read_items
 from tests.encoders import remembering_embedder
-from tests.fakes.evidence import read_items
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, make_request, script_command
 

@@ -11,7 +11,7 @@ from actors.chatting.confirmation import (
 from offline.chat.generator import NOTHING_READ
 from parley.chat import Answer
 from parley.profile.tastes import Preference
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, script_command, send
 from tests.unit.actors.world import TwinWorld
 

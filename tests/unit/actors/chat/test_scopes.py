@@ -9,7 +9,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.schedule import Recurrence
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 

@@ -11,7 +11,7 @@ from actors.chatting.workspace import OwnTask, ToolResult, Workspace
 from parley.errors import LlmUnavailable, RequestError
 from parley.profile.extraction import PreferenceExtractor
 from parley.records import Evidence
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
 
 ROOM = Evidence(id="r", source="result", quote="Room: Jobs", whose="record")

@@ -8,7 +8,7 @@ import pytest
 from actors.chatting.workspace import ParticipantReport, ToolResult, ToolTarget, Workspace
 from parley.chat import GroupQuestion, PageLink
 from parley.records import Evidence
-from tests.fakes.evidence import read_items
+from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
 from tests.unit.actors.world import TwinWorld
 

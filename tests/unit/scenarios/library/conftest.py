@@ -1,6 +1,6 @@
 import pytest
 
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
 
 
 @pytest.fixture(autouse=True)

@@ -15,9 +15,9 @@ from autogen_core import CancellationToken
 from autogen_ext.models.replay import ReplayChatCompletionClient
 
 from parley import Twin
+from parley.testing import Scenario, ScriptedLlm
 from scenarios.library.agent import NOTHING_TO_ADD
 from scenarios.library.runtime import run_blocking
-from tests.fakes.scripted import Scenario, ScriptedLlm
 
 DIARY = "I love chess, ever since the divorce. I am allergic to peanuts. I am afraid of boats. The boiler broke."
 

@@ -4,7 +4,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.rooms.outcomes import Question
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm
+from parley.testing import Move, Scenario, ScriptedLlm
 
 QUESTION = "Pizza or sushi?"
 PERMISSION = "I have a voucher."

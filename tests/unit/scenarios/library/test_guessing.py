@@ -4,7 +4,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.settings import Settings
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm, entry
+from parley.testing import Move, Scenario, ScriptedLlm, entry
 
 QUESTION = "Should we charge for the app?"
 GUESS = "Keep it zqxfree."

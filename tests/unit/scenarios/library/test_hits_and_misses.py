@@ -3,7 +3,7 @@
 import pytest
 
 from parley import Room, Twin
-from tests.fakes.scripted import Call, Move, Scenario, ScriptedLlm
+from parley.testing import Call, Move, Scenario, ScriptedLlm
 
 QUESTION = "What shall we eat on the zqxday?"
 

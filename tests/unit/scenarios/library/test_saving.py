@@ -10,8 +10,8 @@ import pytest
 
 from parley import Twin, decide
 from parley.errors import LlmError
+from parley.testing import ScriptedLlm
 from scenarios.demo.story import CATALOGUE
-from tests.fakes.scripted import ScriptedLlm
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")
 

@@ -4,7 +4,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.settings import Settings
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm
+from parley.testing import Move, Scenario, ScriptedLlm
 
 QUESTION = "What do we call the folder?"
 RENAME = "We rename the folder."

@@ -9,7 +9,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.errors import LlmError
-from tests.fakes.scripted import ScriptedLlm
+from parley.testing import ScriptedLlm
 
 DINNER = "Dinner: satay or pizza?"
 GAMES = ["chess", "poker"]

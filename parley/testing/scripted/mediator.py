@@ -3,7 +3,7 @@
 import re
 from datetime import datetime
 
-from tests.fakes.scripted.scenario import Call, Json, Move, Scenario
+from parley.testing.scripted.scenario import Call, Json, Move, Scenario
 
 MIDDLE_WAY = "The middle way"
 """Its headline if no listed option is left."""
@@ -20,21 +20,23 @@ def link_facts(facts: Json) -> Json:
 
 
 def read_proposal(call: Call, scenario: Scenario) -> Json:
+    """Read a planner's text as the scenario's `plan_facts` and `plan_ends` say."""
     lines = [line for decision in call.data["plan"] for line in decision["lines"].items()]
     ends = [int(number) for number, text in lines if any(words in text for words in scenario.plan_ends)]
     return link_facts(scenario.plan_facts) | {"ends": ends}
 
 
 def make_move(call: Call, scenario: Scenario) -> Json:
+    """Make the scenario's last move that is due, or else propose the best options."""
     data = call.data
     due = [move for move in scenario.moves if move.when in call.turns[0]]
     move = due[-1] if due else Move()
 
     questions = []
     for member, asked in move.ask_people.items():
-        text, sentence = (asked, "") if isinstance(asked, str) else asked
+        question, sentence = (asked, "") if isinstance(asked, str) else asked
         if member in data.get("may_ask", ()):
-            questions.append({"member": member, "text": text, "sentence": sentence})
+            questions.append({"member": member, "text": question, "sentence": sentence})
 
     if move.headline:
         text: Json = {"headline": move.headline, "decision": move.decision or move.headline}

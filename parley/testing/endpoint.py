@@ -1,4 +1,4 @@
-"""A local OpenAI-compatible endpoint whose responses a benchmark controls."""
+"""A local OpenAI-compatible endpoint whose responses a test or a benchmark controls."""
 
 import json
 import re

@@ -10,8 +10,8 @@ from offline.text.labels import categorise_terms, read_label
 from parley.options import Option, OptionList
 from parley.rooms.requests import ListRequest
 from parley.schedule import WEEKDAY_CODES
+from parley.testing.scripted.scenario import Call, Json, Scenario, entry
 from parley.text.words import fold_text, split_words
-from tests.fakes.scripted.scenario import Call, Json, Scenario, entry
 
 _PHRASES: dict[str, Json] = {
     "love": entry("like", strength=1),

@@ -6,12 +6,12 @@ from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from dataclasses import fields
 from typing import Any, override
 
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error, find_schema_name
 from parley.errors import LlmRefusal, LlmUnavailable
 from parley.ports import ChatMessage
 from parley.records import Value
-from tests.fakes.scripted import mediator, reading, twin
-from tests.fakes.scripted.scenario import Call, Scenario
+from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error, find_schema_name
+from parley.testing.scripted import mediator, reading, twin
+from parley.testing.scripted.scenario import Call, Scenario
 
 _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     None: twin.chat,
@@ -65,12 +65,15 @@ class ScriptedLlm:
         self.scenarios.append(scenario)
 
     def reset(self) -> None:
+        """Forget all scenarios, faults and calls."""
         ScriptedLlm.__init__(self)
 
     def list_prompts(self, schema: str | None, containing: str = "") -> list[str]:
+        """Return the prompts so far that asked for this type of answer, and have the words `containing`."""
         return [call.prompt for call in self.calls if call.schema == schema and containing in call.prompt]
 
     def has_seen(self, words: str) -> bool:
+        """Return whether any prompt so far has these words."""
         return any(words in call.prompt for call in self.calls)
 
     def write(self, call: Call) -> str:
@@ -90,10 +93,12 @@ class ScriptedLlm:
         return answer if isinstance(answer, str) else json.dumps(answer, ensure_ascii=False)
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Answer as a `ChatModel`. It reads only the user's messages, and none of the instructions."""
         turns = [message.content for message in messages if message.role == "user"]
         return self.write(Call(schema.__name__ if schema else None, turns))
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """Yield a chat's whole answer as one piece."""
         yield await self.complete(messages)
 
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 
 from offline.text.labels import read_label
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables
-from tests.fakes.evidence import read_items
-from tests.fakes.scripted.scenario import Call, Json, Scenario
+from parley.testing.scripted.evidence import read_items
+from parley.testing.scripted.scenario import Call, Json, Scenario
 
 _DATE = re.compile(r"^\d{4}-\d\d-\d\d: ")
 _AGAINST = re.compile(r"dislike|hate|disagree|avoid|against", re.IGNORECASE)
@@ -125,6 +125,7 @@ def state_position(call: Call, scenario: Scenario) -> Json:
 
 
 def reply(call: Call, scenario: Scenario) -> Json:
+    """Answer the first message on which an entry bears, if the scenario lists the person in `repliers`."""
     data = call.data
     for number, said in data["debate"].items():
         is_other = said["from"] not in (data["person"], f"{data['person']}'s twin", "the mediator")
@@ -157,16 +158,19 @@ def rate_words(call: Call, scenario: Scenario) -> Json:
 
 
 def shortlist(call: Call, _: Scenario) -> Json:
+    """Keep every entry as one that may bear on the question."""
     return {"bearing": list(call.data["entries"])}
 
 
 def answer_inquiry(call: Call, _: Scenario) -> Json:
+    """Answer the mediator's question with the statements that bear on it."""
     statements = call.data["statements"]
     cites = _find_bearing(statements, call.data["question"])
     return {"cites": cites, "basis": "said", "answer": _say(statements, cites)}
 
 
 def judge_occasions(call: Call, _: Scenario) -> Json:
+    """Say that an occasion applies if it shares a word with the question."""
     occasions = call.data["occasions"]
     fitting = _find_bearing(occasions, call.data["question"])
     return {"fits": [{"occasion": int(n), "applies": "yes" if int(n) in fitting else "no"} for n in occasions]}
@@ -205,6 +209,7 @@ def summarise(call: Call, _: Scenario) -> Json:
 
 
 def read_command(call: Call, _: Scenario) -> Json:
+    """Read a chat message that begins with a command, such as "forget"."""
     message = call.turns[-1]
     for start, action in _COMMANDS.items():
         if message.lower().startswith(start):
@@ -213,4 +218,5 @@ def read_command(call: Call, _: Scenario) -> Json:
 
 
 def select_targets(call: Call, _: Scenario) -> Json:
+    """Choose the lines that bear on a command."""
     return {"ids": _find_bearing(_read_lines(call.turns[0]), call.turns[-1]), "certain": True}

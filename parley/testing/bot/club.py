@@ -1,4 +1,4 @@
-"""A server with the bot on a chat service, and what its users often do."""
+"""A server with the bot on a chat service, and the steps that its users often take."""
 
 import subprocess
 import sys
@@ -9,32 +9,43 @@ import psycopg
 
 from memory.embedded_postgres import start_or_join
 from memory.jobs import QUEUE
+from parley.client import Client, Timeouts
+from parley.testing.bot.network import ChatNetwork, ChatUser, SeenMessage
+from parley.testing.scripted.model import ScriptedEndpoint
+from parley.testing.server import JUNE, NO_COMPACTION, NO_ENTITIES, RUNTIME, running_server, server_environment
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.workers.periodic import WATCH_TASK
-from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
-from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
-from tests.e2e.server import JUNE, ApiClient, running_server, server_environment, wait_for
-from tests.fakes.scripted import ScriptedEndpoint
 
 
 class Club:
-    """A chat service, a server that can be killed, and a linked group of Ana, Ben and Cleo."""
+    """A Parley server whose bot is on a chat service. Tests share it, and each links a group of its own.
+
+    Args:
+        state: An empty folder for the server's data and logs.
+        stack: Stops the server and the LLM when it is closed.
+        groups: How often `link_group` can be called.
+
+    Attributes:
+        llm: The server's scripted LLM.
+        server: The server, since its latest start.
+        api: A client of that server, with an operator's rights.
+    """
 
     def __init__(self, network: ChatNetwork, state: Path, stack: ExitStack, groups: int = 80) -> None:
         self.network = network
-        self.is_matrix = network.settings["service"] == "matrix"
         self.llm = stack.enter_context(ScriptedEndpoint())
         self.admins = [network.add_user("Ana") for _ in range(groups)]  # The server reads them only at its start.
         self._state = state
         self._stack = stack
-        fields = network.settings | {"admins": ",".join(admin.id for admin in self.admins)}
-        service = fields.pop("service")
-        self._settings = {f"PARLEY_BOT__{service}__{name}".upper(): value for name, value in fields.items()}
+        self._settings = network.build_environment([admin.id for admin in self.admins])
         self.start()
 
     def start(self, now: str = JUNE, **changes: str) -> None:
+        """Start the server again after `kill`, with its clock at `now`. `changes` are environment variables."""
         settings = self._settings | self.llm.environment | RUNTIME | NO_ENTITIES | NO_COMPACTION | changes
         self.server = self._stack.enter_context(running_server(self._state, now, **settings))
-        self.api = self._stack.enter_context(ApiClient.at(self.server.url).api)
+        timeouts = Timeouts(request_s=PATIENCE_S, wait_s=PATIENCE_S, pause_s=0.1)
+        self.api = self._stack.enter_context(Client(self.server.url, timeouts=timeouts))
 
     def move_by_backup(self) -> None:
         """Back up the running server, kill it, and restore that in a new folder, from which it starts next."""
@@ -50,6 +61,7 @@ class Club:
         run("restore")
 
     def link_group(self) -> tuple[str, list[ChatUser]]:
+        """Return the ID of a new, linked group, and its new users Ana, Ben and Cleo. None has joined the project."""
         ana = self.admins.pop()
         others = [self.network.add_user(name) for name in ("Ben", "Cleo")]
         group = ana.create_group(f"Club {len(self.admins)}", others)
@@ -58,10 +70,12 @@ class Club:
         return group, [ana, *others]
 
     def find_project(self) -> str:
+        """Return the ID of the project of the group that was linked last."""
         [project] = [id for id in self.api.get_me().projects if id.startswith(f"club-{len(self.admins)}-")]
         return project
 
     def list_posts(self) -> list[str]:
+        """Return the messages of that group from which twins may learn."""
         return [post.text for post in self.api.list_messages(self.find_project()).messages if post.text]
 
     def watch_plans(self) -> None:
@@ -71,7 +85,7 @@ class Club:
             connection.execute(insert, [QUEUE, WATCH_TASK])
 
     def kill(self) -> None:
-        """Kill the server, but not between sending a message and storing its ID, which Telegram would double."""
+        """Kill the server, but not between sending a message and storing its ID, which some services would double."""
         with psycopg.connect(start_or_join(self._state / "postgres")) as connection:
 
             def lock_if_idle() -> bool:
@@ -85,7 +99,11 @@ class Club:
 
 
 def see(user: ChatUser, chat: str, words: str, button: str = "") -> SeenMessage:
-    """Wait for the bot's latest message with these words, and with this button."""
+    """Wait for a message of the bot's with these words and this button, and return the latest.
+
+    Raises:
+        AssertionError: None came. Its note has all that the user sees in the chat.
+    """
 
     def find() -> list[SeenMessage]:
         return [seen for seen in user.read(chat) if words in seen.text and button in ("", *seen.buttons)]
@@ -98,11 +116,12 @@ def see(user: ChatUser, chat: str, words: str, button: str = "") -> SeenMessage:
 
 
 def tap(user: ChatUser, chat: str, button: str) -> None:
+    """Wait for a message with this button, and tap it on the latest."""
     user.tap(see(user, chat, "", button), button)
 
 
 def join(user: ChatUser, group: str, mode: str = "Speak for me") -> str:
-    """Join by three taps, and return the direct chat."""
+    """Join a group's project by its buttons, and return the ID of the user's direct chat."""
     tap(user, group, "Join")
     direct = user.follow_invitation()
     user.tap(see(user, direct, "Everybody in the group reads", mode), mode)
@@ -111,4 +130,5 @@ def join(user: ChatUser, group: str, mode: str = "Speak for me") -> str:
 
 
 def be_told(user: ChatUser, direct: str, words: str) -> None:
+    """Wait until the bot tells a user these words in private: in a popup, or in their direct chat."""
     wait_for(lambda: words in str([user.list_popups(), user.read(direct)]), f"the user is told {words!r}")

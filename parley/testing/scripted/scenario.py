@@ -18,6 +18,7 @@ class Call:
 
     @property
     def prompt(self) -> str:
+        """All its turns as one text."""
         return "\n".join(self.turns)
 
     @property
@@ -95,9 +96,11 @@ class Scenario:
     answers: Mapping[str | None, Any] = field(default_factory=dict)
 
     def rate_sureness(self, person: str, proposal: str) -> int:
+        """Return what `content` says of this person's twin and this proposal, in percent."""
         found = (sure for words, sure in self.content.items() if words.removeprefix(f"{person}: ") in proposal)
         return min(found, default=40)
 
     def is_for(self, call: Call) -> bool:
+        """Return whether a request is about this scenario's `question`, or about none."""
         asked = call.data.get("question") or call.data.get("proposal")
         return not asked or self.question in str(asked)

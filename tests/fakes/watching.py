@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from tests.fakes.scripted.scenario import Call
+from parley.testing import Call
 
 STEP = "Ask the group to move the concert"
 

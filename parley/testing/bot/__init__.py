@@ -1,0 +1,1 @@
+"""The tests that a chat service's plug-in must pass. Start at `journey.py`, and implement `network.py`."""
