@@ -15,7 +15,11 @@ validation:
 
 # The pages must also render on GitHub, so add no extension that has a syntax of its own.
 markdown_extensions:
-  - pymdownx.superfences
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
   - toc:
       permalink: true
 
@@ -48,6 +52,7 @@ nav:
       - reference/scenario.md
       - reference/results.md
   - Contributors:
+      - tour.md
       - reference/architecture.md
       - reference/prompts.md
       - reference/design.md

@@ -10,10 +10,13 @@ import pytest
 from parley.settings import REPOSITORY
 from parley.text.locale import MONTHS, WEEKDAYS, load_locales
 from parley.text.words import LETTERS, PIECE, WORD
+from serving.runtime.packages import PACKAGES
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.tracked_files import list_tracked_files
 
 REQUIREMENTS = "docs/reference/requirements.md"
+TOUR = "docs/tour.md"
+READMES = [f"{package}/README.md" for package in PACKAGES if (REPOSITORY / package).is_dir()]
 VOCABULARIES: dict[str, set[str]] = {
     "months": set(MONTHS),
     "weekdays": {*WEEKDAYS},
@@ -69,12 +72,20 @@ def test_word_patterns_are_not_duplicated() -> None:
     assert [name for name, text in read_product_sources().items() if again.search(text)] == ["parley/text/words.py"]
 
 
-@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/reference/architecture.md", REQUIREMENTS])
+@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/reference/architecture.md", TOUR, REQUIREMENTS, *READMES])
 def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
     named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/)|deploy/[\w/.-]+)`", (REPOSITORY / page).read_text()))
     tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in list_tracked_files())
     assert named
     assert {path for path in named if f"/{path}" not in tree} == set()
+
+
+def test_the_classes_functions_and_prompts_of_the_tour_are_in_the_files_that_it_names() -> None:
+    quoted = re.findall(r"`([\w./]+)`", (REPOSITORY / TOUR).read_text())
+    code = "\n".join(read_sources()[name] for name in quoted if name.endswith(".py"))
+    names = {part for name in quoted if not name.endswith(".py") for part in name.split(".")}
+    assert {"Pass", "_negotiate"} <= names
+    assert names - set(re.findall(r"\w+", code)) == set()
 
 
 def test_the_tests_that_the_requirements_name_exist() -> None:
