@@ -195,7 +195,7 @@ def test_module_with_a_taken_name_is_refused() -> None:
     ("fields", "message"),
     [
         ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in judge.*equal to 5"),
-        ({"baseline": {"policy": "lab:Forgetful"}}, "must return a Response, not NoneType"),
+        ({"baseline": {"policy": "lab:Forgetful"}}, "must return a ResponseToDraft, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line \d+\)"),
         ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),
