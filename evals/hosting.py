@@ -24,7 +24,6 @@ from evals.bench import Bench
 from evals.prose import ProseGenerator
 from evals.temporary_server import NOW
 from memory.retrieval.index import Advance
-from memory.retrieval.volatile_index import VolatileIndex
 from parley.clock import FixedClock
 from parley.events.imports import Revision
 from parley.events.twin import PreferenceStated
@@ -36,6 +35,7 @@ from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.settings import Settings
 from parley.system.processes import tune_interpreter
+from scenarios.library.volatile.index import VolatileIndex
 from scenarios.library.volatile.twin import VolatileMemoryStore, VolatileTwin
 from scenarios.reporting import Figures, Progress
 

@@ -17,7 +17,6 @@ from actors.representing.judging.request import OptionMatcher
 from actors.representing.judging.times import list_busy_times
 from actors.representing.speaking import Speaker
 from memory.retrieval.namespace import Namespace
-from memory.retrieval.volatile_index import VolatileIndex
 from offline.fallback import build_matcher, build_twin_jobs
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
@@ -29,6 +28,7 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from parley.schedule import Interval, Period
+from scenarios.library.volatile.index import VolatileIndex
 from scenarios.simulation.room import build_stored_event
 
 

@@ -18,10 +18,10 @@ from memory.retrieval.catalogue import WITH
 from memory.retrieval.index import Advance, SearchIndex
 from memory.retrieval.postgres_index import PostgresIndex
 from memory.retrieval.search import MemoryQuery
-from memory.retrieval.volatile_index import VolatileIndex
 from parley.errors import Fenced
 from parley.records import Fence, Memory
 from parley.schedule import DateRange
+from scenarios.library.volatile.index import VolatileIndex
 from tests.contracts.memories import KAYAK, NOW, make_memory, make_messages
 from tests.stores_fixtures import Database
 from tests.unit.memory.namespaces import build_namespace

@@ -16,7 +16,6 @@ from actors.knowing.profile.memories import as_stored
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.retrieval.index import SearchIndex
-from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
 from offline.fallback import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
@@ -34,6 +33,7 @@ from parley.profile.extraction import Author, Caution, Extraction, PreferenceExt
 from parley.records import Memory
 from parley.settings.groups import RoomSettings
 from scenarios.library.volatile.importing import GivenFile, ImportReport, VolatileImporter
+from scenarios.library.volatile.index import VolatileIndex
 from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
 from scenarios.library.volatile.workspace import VolatileWorkspace
 

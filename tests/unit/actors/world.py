@@ -15,7 +15,6 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
-from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
@@ -39,6 +38,7 @@ from parley.records import Entity, Fact
 from parley.rooms.requests import ListRequest
 from parley.testing import ScriptedLlm
 from parley.text.quotation import name_or_default
+from scenarios.library.volatile.index import VolatileIndex
 from scenarios.library.volatile.journal import VolatileLeases
 from scenarios.library.volatile.twin import Discard, VolatileMemoryStore
 from serving.stores.plan_store import PlanStore

@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.namespace import Namespace
-from memory.retrieval.volatile_index import VolatileIndex
 from parley.records import Memory
+from scenarios.library.volatile.index import VolatileIndex
 
 
 async def build_namespace(person: str, memories: Sequence[Memory], index: SearchIndex | None = None) -> Namespace:

@@ -11,10 +11,10 @@ from memory.retrieval.periods import find_periods
 from memory.retrieval.query import find_people, strip_names, to_first_person
 from memory.retrieval.ranking import deduplicate
 from memory.retrieval.search import MemoryQuery, is_expired
-from memory.retrieval.volatile_index import VolatileIndex
 from parley.identity import derive_id
 from parley.ports import MemoryHit
 from parley.records import Memory
+from scenarios.library.volatile.index import VolatileIndex
 from tests.unit.memory.namespaces import build_namespace
 
 NOW = datetime(2026, 6, 2, tzinfo=UTC)
