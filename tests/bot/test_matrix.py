@@ -4,7 +4,7 @@ import asyncio
 import json
 import shutil
 from collections.abc import AsyncGenerator, AsyncIterator, Iterator
-from contextlib import asynccontextmanager, nullcontext
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -16,6 +16,7 @@ from memory.bot.store import BotStore, SentMessage
 from memory.postgres import Postgres
 from parley.errors import SyncError
 from parley.system.processes import find_free_port
+from parley.testing.bot.messenger import MessengerContract
 from serving.bot.messenger import (
     KEY_FOLDER,
     ChatFile,
@@ -101,6 +102,28 @@ async def group(request: pytest.FixtureRequest, inbox: MatrixInbox, ann: MatrixU
 
 def set_state(user: MatrixUser, chat: str, type: str, **content: object) -> None:
     user.call(user.client.room_put_state(chat, f"m.room.{type}", content))
+
+
+class InPeoplesThread:
+    """Runs a messenger's methods where the people's clients run: nio's stores mix their databases between threads."""
+
+    def __init__(self, bot: Messenger, network: MatrixNetwork) -> None:
+        self._bot = bot
+        self._loop = network._loop
+
+    def __getattr__(self, name: str) -> object:
+        member = getattr(self._bot, name)
+        if not callable(member):
+            return member
+        return lambda *arguments: asyncio.wrap_future(asyncio.run_coroutine_threadsafe(member(*arguments), self._loop))
+
+
+class TestMatrixMessenger(MessengerContract):
+    @pytest.fixture
+    def messenger(self, network: MatrixNetwork, inbox: MatrixInbox) -> Iterator[InPeoplesThread]:
+        stack = AsyncExitStack()
+        yield InPeoplesThread(network.call(stack.enter_async_context(inbox.stay_connected())), network)
+        network.call(stack.aclose())
 
 
 async def test_a_wrong_token_is_refused_and_a_closed_port_is_an_outage(network, tmp_path):

@@ -2,7 +2,7 @@
 
 import asyncio
 import json
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
+from parley.testing.bot.messenger import MessengerContract
 from parley.testing.bot.network import SeenMessage
 from serving.bot.messenger import (
     ChatFile,
@@ -97,6 +98,18 @@ async def connection() -> AsyncIterator[tuple[TelegramNetwork, Messenger]]:
 @pytest.fixture
 def scene(connection: tuple[TelegramNetwork, Messenger]) -> TelegramScene:
     return TelegramScene(*connection)
+
+
+class TestTelegramMessenger(MessengerContract):
+    @pytest.fixture
+    def network(self) -> Iterator[TelegramNetwork]:
+        with run_telegram() as network:
+            yield network
+
+    @pytest.fixture
+    async def messenger(self, network: TelegramNetwork) -> AsyncIterator[Messenger]:
+        async with open_bot(network.settings) as bot:
+            yield bot
 
 
 @pytest.mark.parametrize(

@@ -1,1 +1,1 @@
-"""The tests that a chat service's plug-in must pass. Start at `journey.py`, and implement `network.py`."""
+"""The tests that a chat service's plug-in must pass. Implement `network.py`, and then use the two contracts."""
