@@ -21,7 +21,7 @@ EXTRAS = {
     "twitter": ("requests", "tweepy"),
     "voice": ("ctranslate2", "faster-whisper", "safetensors"),
 }
-"""The distributions in each extra. A test compares this with pyproject.toml."""
+"""The distributions in each extra of the product, so without `testing`. A test compares this with pyproject.toml."""
 
 
 class MissingExtraError(ValueError):

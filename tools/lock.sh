@@ -7,7 +7,8 @@ compile+=(--overrides requirements/overrides.txt)
 "${compile[@]}" --all-extras --group dev --output-file requirements.lock "$@"
 subset=("${compile[@]}" --no-annotate --constraints requirements.lock)
 "${subset[@]}" --extra embedded --output-file requirements/base.lock
-"${subset[@]}" --all-extras --output-file requirements/extras.lock
+features=$(.venv/bin/python -c 'from parley.extras import EXTRAS; print(*EXTRAS, sep=",")')  # all but `testing`
+"${subset[@]}" --extra "$features" --output-file requirements/extras.lock
 # The Matrix server of the bot's tests has an environment of its own.
 .venv/bin/uv pip compile requirements/synapse.in --quiet --python .venv --universal --generate-hashes --no-header \
   --no-annotate --output-file requirements/synapse.lock "$@"

@@ -35,9 +35,17 @@ for environment in server client; do "$uv" venv --quiet --python "$repository/.v
 
 server/bin/python -c 'import ray.serve'
 server/bin/python - <<'PYTHON'
+from importlib.util import find_spec
+
 from parley import Twin, decide
+from parley.testing import ScriptedLlm
 
 assert decide("Dinner: satay or pizza?", [Twin("Ana", "I love pizza.")]).winner == "pizza"
+
+assert not any(map(find_spec, ["pytest", "tests", "evals"]))
+llm = ScriptedLlm()
+assert "pizza" in Twin("Ana", "I love pizza.", model=llm).ask("Do I eat pizza?").text
+assert llm.has_seen("Do I eat pizza?")
 PYTHON
 url=$("$parley" serve --json | client/bin/python -c 'import json, sys; print(json.load(sys.stdin)["url"])')
 "$parley" people add ana

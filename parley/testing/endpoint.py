@@ -45,9 +45,14 @@ class LocalEndpoint(ThreadingHTTPServer):
         self.server_close()
 
     @property
+    def base_url(self) -> str:
+        """The address to give an OpenAI client."""
+        return f"http://127.0.0.1:{self.server_port}/v1"
+
+    @property
     def environment(self) -> dict[str, str]:
         """The environment variables that point a Parley server at this endpoint."""
-        return {"OPENAI_BASE_URL": f"http://127.0.0.1:{self.server_port}/v1", "OPENAI_API_KEY": "none"}
+        return {"OPENAI_BASE_URL": self.base_url, "OPENAI_API_KEY": "none"}
 
     def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
         """Return the text or the tool calls for a request body, or None to reject it with HTTP 400."""

@@ -58,7 +58,9 @@ def test_the_notice_names_every_shipped_package_with_a_copyleft_licence() -> Non
 
 
 def test_extras_match_pyproject() -> None:
-    assert {name: tuple(Requirement(line).name for line in lines) for name, lines in OPTIONAL.items()} == EXTRAS
+    declared = {name: tuple(Requirement(line).name for line in lines) for name, lines in OPTIONAL.items()}
+    del declared["testing"]
+    assert declared == EXTRAS
 
 
 @pytest.mark.parametrize("extra", ["caldav", "twitter", "telegram", "google-calendar"])

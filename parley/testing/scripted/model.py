@@ -9,10 +9,13 @@ from typing import Any, override
 from parley.errors import LlmRefusal, LlmUnavailable
 from parley.ports import ChatMessage
 from parley.records import Value
+from parley.settings import Settings
+from parley.settings.groups import ModelSettings
 from parley.testing.endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error, find_schema_name
 from parley.testing.scripted import mediator, reading, twin
 from parley.testing.scripted.scenario import Call, Scenario
 
+_NAME = "scripted"
 _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     None: twin.chat,
     "ExtractionResponse": reading.extract,
@@ -46,9 +49,26 @@ _FIXED: dict[str | None, object] = {
 
 
 class ScriptedLlm:
-    """Answers every job. It keeps no state of a room, so a repeated request gets the same answer.
+    """A scripted stand-in for the LLM, which answers every job. It understands nothing, so use it only in tests.
+
+    It says what its scenarios say. Otherwise it reads phrases such as "I love sushi", answers from the entries that
+    share a word with the question, and proposes the option of which most speak well. It keeps no state of a room, so
+    a repeated request gets the same answer.
+
+    As the `model` of a twin, it serves only that twin. For a room or a server, use `ScriptedEndpoint`.
+
+    Example:
+        >>> from parley import Twin
+        >>> from parley.testing import Scenario, ScriptedLlm, entry
+        >>> llm = ScriptedLlm(Scenario(sentences={"Nothing beats ramen.": entry("like", "ramen")}))
+        >>> ana = Twin("Ana", "Nothing beats ramen. I hate olives.", model=llm)
+        >>> ana.ask("Do I eat ramen?").evidence[0].quote
+        'Nothing beats ramen.'
+        >>> llm.has_seen("olives")
+        True
 
     Attributes:
+        scenarios: Those that it plays.
         calls: All requests so far.
         refused: Its content filter rejects each request that has these words.
         unavailable_for: The schemas for which it is down. None is the chat, and "*" is all.
@@ -103,17 +123,39 @@ class ScriptedLlm:
 
 
 class ScriptedEndpoint(ScriptedLlm, LocalEndpoint):
-    """Serves inside a `with` block. Start a server with its `environment`."""
+    """The scripted LLM behind an OpenAI-compatible endpoint on this machine, which serves inside a `with` block.
+
+    Give its `settings` to the library's twins, or its `environment` to `parley.testing.server.running_server`.
+    Parley then uses its real client for LLMs, and names the model "scripted".
+
+    Example:
+        >>> from parley import Twin, decide
+        >>> from parley.testing import Move, Scenario, ScriptedEndpoint
+        >>> with ScriptedEndpoint(Scenario(moves=[Move("A picnic")])) as llm:
+        ...     ana = Twin("Ana", "I love parks.", settings=llm.settings)
+        ...     ben = Twin("Ben", "I love sandwiches.", settings=llm.settings)
+        ...     decide("What shall we do on Sunday?", [ana, ben]).winner
+        'A picnic'
+
+    Attributes:
+        models: The names of the models that were asked, by the name of the answer's schema.
+    """
 
     def __init__(self, *scenarios: Scenario) -> None:
         ScriptedLlm.__init__(self, *scenarios)
         LocalEndpoint.__init__(self)
-        self.models = defaultdict[str | None, set[str]](set)  # that were asked, by the name of the schema
+        self.models = defaultdict[str | None, set[str]](set)
 
     @property
     @override
     def environment(self) -> dict[str, str]:
-        return super().environment | {"PARLEY_MODEL__NAME": "scripted"}
+        return super().environment | {"PARLEY_MODEL__NAME": _NAME}
+
+    @property
+    def settings(self) -> Settings:
+        """The default settings, with this as the only LLM and no pauses between retries."""
+        model = ModelSettings.model_validate({"name": _NAME, "base_url": self.base_url, "api_key": "none"})
+        return Settings.model_construct(model=model, pause_scale=0)  # `Settings()` would read the user's own keys.
 
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
