@@ -11,13 +11,6 @@ from typing import Any, NamedTuple, Self, override
 _HEAD = {"id": "0", "created": 0, "model": "scripted"}
 
 
-class ToolCall(NamedTuple):
-    """A scripted call of a tool."""
-
-    name: str
-    arguments: Mapping[str, object]
-
-
 class EndpointResponse(NamedTuple):
     """An HTTP response. Each piece of its `body` is sent as soon as it is produced."""
 
@@ -54,8 +47,8 @@ class LocalEndpoint(ThreadingHTTPServer):
         """The environment variables that point a Parley server at this endpoint."""
         return {"OPENAI_BASE_URL": self.base_url, "OPENAI_API_KEY": "none"}
 
-    def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
-        """Return the text or the tool calls for a request body, or None to reject it with HTTP 400."""
+    def answer(self, request: Mapping[str, Any]) -> str | None:
+        """Return the text for a request body, or None to reject it with HTTP 400."""
         raise NotImplementedError
 
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
@@ -93,14 +86,12 @@ def build_error(status: int, message: str, retry_after_s: int | None = None) -> 
 
 def build_completion(
     request: Mapping[str, Any],
-    content: str | list[ToolCall],
+    content: str,
     usage: Mapping[str, int] | None = None,
     *,
     is_cut_off: bool = False,
 ) -> EndpointResponse:
-    """Build a response with text or tool calls. A stream, if the request asks for one, has one whole chunk."""
-    if not isinstance(content, str):
-        content = json.dumps({"calls": [{"name": call.name, "arguments": call.arguments} for call in content]})
+    """Build a response with this text. A stream, if the request asks for one, has one whole chunk."""
     message = {"role": "assistant", "content": content}
 
     if request.get("stream"):

@@ -21,7 +21,17 @@ from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 
 _INSTALLED = {Path(folder).resolve() for folder in sysconfig.get_paths().values()}
-_PARLEY_PACKAGES = {"actors", "graph", "ingestion", "memory", "negotiation", "offline", "parley", "scenarios", "serving"}
+_PARLEY_PACKAGES = {
+    "actors",
+    "graph",
+    "ingestion",
+    "memory",
+    "negotiation",
+    "offline",
+    "parley",
+    "scenarios",
+    "serving",
+}
 _first_hashes: dict[Path, str] = {}
 
 

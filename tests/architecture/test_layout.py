@@ -30,6 +30,7 @@ MIN_LIST_LENGTH = 5
 ALLOWED_LISTS = {
     "ingestion/extraction/attribution.py": {"weekdays"},  # a timestamp format of forum software
     "offline/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
+    "parley/testing/scripted/twin.py": {"weekdays"},  # a test's stand-in must not share the product's lists
 }
 
 
@@ -115,8 +116,8 @@ def test_the_architecture_names_every_folder_of_the_product() -> None:
 
 
 def test_class_names_are_unique() -> None:
-    """API schemas and settings may repeat the name of the type that they represent."""
-    mirrors = ("parley/client/", "parley/settings/", "serving/api/", "deploy/")
+    """API schemas, settings and scripts may repeat the name of the type that they represent."""
+    mirrors = ("parley/client/", "parley/settings/", "parley/testing/scripted/", "serving/api/", "deploy/")
     classes = (
         re.findall(r"(?m)^class ([A-Z]\w*)", text)
         for at, text in read_product_sources().items()
