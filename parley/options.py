@@ -1,4 +1,12 @@
-"""An option is a text with its facts: all that a debate, a poll or a recommendation ever decides on."""
+"""The `Option`: a possible answer to a group's question, as a text with structured facts.
+
+An option is the one thing that Parley decides on. A debate revises a single option, a poll lists several, and a
+recommendation ranks some for one person. Its `Facts` (meetings, costs, dishes and tasks) are the part that code can
+compare with a person's limits and put in a calendar. The rest of its text is for an LLM to judge.
+
+Options are built in `negotiation/questions/`, from a question, and in `negotiation/debate/mediator_llm.py`, from the
+mediator's answer. Next, read `parley/rooms/verdicts.py`, for what a twin (one person's agent) says about an option.
+"""
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date, datetime, time, timedelta
@@ -15,29 +23,31 @@ from parley.schedule import SERIES_HORIZON, Interval, Period, Recurrence, Timest
 
 MAX_RATING = 5.0
 NO_OPINION = 2.5
-"""The middle of the scale from 0 to 5 on which options are rated. A poll counts an unknown rating as this."""
+"""The middle of the rating scale from 0 to 5. A poll counts an unknown rating as this value."""
 
 MAX_OPTIONS = 64
 """The most options on one list."""
 
 MAX_FIXED_PERIOD = timedelta(days=27)
-"""Anything longer, such as "July", is a period in which the exact days are still to be chosen."""
+"""The longest span that counts as a fixed date. A longer one, such as "July", is a range to choose days from."""
 
 KEEP_AS_IT_IS = "Keep it as it is"
-"""The label of the option that changes nothing, in a room about lines of the plan."""
+"""The label of the option that changes nothing. Code adds it when a group reconsiders an earlier decision."""
 
 _UTC = ZoneInfo("UTC")
 
 type GetName = Callable[[str], str]
+"""Returns the display name for a person ID."""
 
 
 class Meeting(Value):
-    """Hours that people must attend, from `start` until `end`. A mere day runs from midnight to midnight.
+    """A time at which people must attend, once or as a series. An all-day meeting runs from midnight to midnight.
 
     Attributes:
-        repeats: An RFC 5545 rule, such as `FREQ=WEEKLY;BYDAY=TU`, if this is the first of a series.
-        skips: The days, in the room's zone, on which it does not take place after all.
-        people: Who must attend. Empty for everybody.
+        repeats: An RFC 5545 recurrence rule, such as `FREQ=WEEKLY;BYDAY=TU`, or "" for a single meeting. With a rule,
+            `start` and `end` are those of the first occurrence.
+        skips: The dates, in the room's time zone, on which an occurrence is cancelled.
+        people: The IDs of the people who must attend. Empty means everybody.
     """
 
     label: Phrase
@@ -48,7 +58,11 @@ class Meeting(Value):
     people: tuple[PersonId, ...] = ()
 
     def find_series(self, zone: ZoneInfo) -> Recurrence | None:
-        """Return its series in the room's `zone`, if it repeats. Raises ValueError if `repeats` is no valid rule."""
+        """Return the meeting's recurrence in local times of `zone`, or None if the meeting does not repeat.
+
+        Raises:
+            ValueError: `repeats` is not a valid recurrence rule.
+        """
         if not self.repeats:
             return None
         start = self.start.astimezone(zone)
@@ -56,26 +70,36 @@ class Meeting(Value):
         return Recurrence(rrule=self.repeats, first_day=start.date(), start_time=start.time(), end_time=end.time())
 
     def list_times(self, zone: ZoneInfo, after: datetime | None = None) -> list[Interval]:
-        """Return its one time, or the occurrences of its series from `after` on. `zone` is the room's."""
+        """Return the start and end of each occurrence of the meeting, except on the dates in `skips`.
+
+        Args:
+            zone: The time zone of the room that decides on the meeting.
+            after: Leave out the occurrences of a series that have ended by then. A single meeting ignores this. An
+                endless series is listed for a year.
+        """
         series = self.find_series(zone)
         times = list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
         return [time for time in times if time.start.astimezone(zone).date() not in self.skips]
 
     def find_end(self, zone: ZoneInfo) -> datetime | None:
-        """Return when its last time ends, or None for a series that goes on for ever. `zone` is the room's."""
+        """Return when the last occurrence ends, or None for an endless series. `zone` is the room's time zone."""
         series = self.find_series(zone)
         if series and not series.has_end:
             return None
         return max((time.end for time in self.list_times(zone)), default=self.start)
 
     def is_whole_days(self, zone: ZoneInfo) -> bool:
-        """Return whether it runs from midnight to midnight in the room's `zone`."""
+        """Return whether the meeting starts and ends at midnight in `zone`, as an all-day event does."""
         return self.start.astimezone(zone).time() == self.end.astimezone(zone).time() == time.min
 
     def describe_time(self, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> str:
-        """Return its time or its series in words, on the clock of the `viewer`.
+        """Describe in English when the meeting takes place, with its recurrence and cancelled dates.
 
-        Whole days and a series stay in the room's `zone`, since they may land on other days elsewhere.
+        Args:
+            zone: The time zone of the room that decides on the meeting.
+            viewer: The reader's time zone, by default `zone`. A single meeting and the first occurrence of a series are
+                converted to it. All-day dates and the recurrence rule are not, since "every Tuesday" may be a Wednesday
+                elsewhere.
         """
         viewer = viewer or zone
         is_whole_days = self.is_whole_days(zone)
@@ -92,13 +116,14 @@ class Meeting(Value):
 
 
 class Expense(Value):
-    """What people pay themselves. `people` is empty for everybody."""
+    """A cost that people pay out of their own pockets. `people` has the payers' IDs, or is empty for everybody."""
 
     label: Phrase
     price: Price
     people: tuple[PersonId, ...] = ()
 
 
+# An LLM fills this model in `actors/advising/suggestions.py`, so its docstring is part of a prompt.
 class Dish(Value):
     """A dish of the menu, with the allergens and meats that it `contains`, in English."""
 
@@ -107,13 +132,16 @@ class Dish(Value):
 
 
 class Task(Value):
-    """Work that is done within its `days`.
+    """A piece of work that one person is to do, once or repeatedly.
 
     Attributes:
-        repeats: An RFC 5545 rule for the days on which it is due again, counted from the last of its `days`.
-        owner: None on a list of tasks, where each twin judges doing it and the solver then chooses.
+        owner: The ID of the person who does it. None if it is unassigned, as in a poll that shares out tasks: each twin
+            then rates doing it, and a solver chooses the owner.
+        hours: How long the work takes, if that is stated.
+        days: The range of dates within which it must be done. It is due on the last.
         after: The labels of the tasks that must be finished before it starts.
-        not_same_person: The labels of the tasks that somebody else must do.
+        not_same_person: The labels of the tasks that must have a different owner.
+        repeats: An RFC 5545 recurrence rule for its further due dates, counted from the last of its `days`.
     """
 
     label: Phrase
@@ -125,11 +153,19 @@ class Task(Value):
     repeats: str = Field(default="", exclude_if=lambda rule: not rule)
 
     def find_next_due(self, after: date) -> date | None:
-        """Return the next day on which it is due again, if any. Raises ValueError if `repeats` is no valid rule."""
+        """Return a repeating task's first due date later than `after`, or None if it has none or does not repeat.
+
+        Raises:
+            ValueError: `repeats` is not a valid recurrence rule.
+        """
         return next(iter(self._list_dues(after)), None)
 
     def list_turns(self) -> list[Period]:
-        """Return its days, and those of each further turn for a year. A turn begins when the one before it is due."""
+        """Return the range of dates for each repetition of the task, starting with `days`. Empty without `days`.
+
+        Each range begins on the day after the previous due date. A weekly task for 1-3 March gives 1-3 March, 4-10
+        March, 11-17 March and so on, for a year if the rule has no end.
+        """
         if self.days is None:
             return []
         turns = [self.days]
@@ -138,13 +174,14 @@ class Task(Value):
         return turns
 
     def _list_dues(self, after: date) -> list[date]:
+        """Return a repeating task's due dates later than `after`, earliest first. Empty for any other task."""
         if not (self.repeats and self.days):
             return []
         series = Recurrence(rrule=self.repeats, first_day=self.days.end)
         return [turn.start.date() for turn in list_occurrences(series, span_days(after, after, _UTC).end, _UTC)]
 
     def describe_rule(self) -> str:
-        """Return how it repeats, as in "every Monday", or "" if it is done once."""
+        """Describe how the task repeats, as in "every Monday". Return "" if it is done once."""
         return describe_recurrence(Recurrence(rrule=self.repeats)) if self.repeats else ""
 
 
@@ -205,16 +242,22 @@ class Facts(Value):
 
 
 class Option(Value):
-    """A text with its facts. Build one with `make_option`.
+    """A possible answer to a question: a text with structured facts. Build one with `make_option`.
+
+    A *resolution* is the option that a debate decides on. Once adopted, it is added to the project's *plan*, the list
+    of what the group has decided, with one line for each point (a list item, table row or line of a paragraph) of its
+    `details`.
 
     Attributes:
-        id: A hash of both and of `ends`, so an edited option is a new one. Only an erasure changes it and keeps the ID.
-        text: A `label` on one line, such as "Pizza". Further lines, as a proposal has, are Markdown.
-        ends: In a resolution, the IDs of the lines of the plan that it ends.
-        stated_in: In a resolution, for each of `Facts.split`, which of the `list_points` of its `details` states it,
-            from 1, or else 0. The plan shows the two as one line.
-        for_occasion: In a resolution, the numbers of the points that are over with its meetings or its meal.
-        keeps_plan: It is "Keep it as it is", which code adds. Adopting it changes nothing.
+        id: A hash of `text`, `facts` and `ends`. An edited option is thus a new one, and no vote carries over to it.
+            Only the erasure of personal data changes an option and keeps its ID.
+        text: A first line, the `label`, such as "Pizza". Any further lines are Markdown.
+        ends: In a resolution, the IDs of the plan's lines that adopting it cancels or replaces.
+        stated_in: In a resolution, for each fact in the order of `Facts.split`, the number (from 1) of the point that
+            states it, or 0 if none does. The plan shows such a fact and its point as one line.
+        for_occasion: In a resolution, the numbers of the points that expire once its meetings or its meal are over,
+            such as "Bring a towel".
+        keeps_plan: True for the option "Keep it as it is", which code adds. Adopting it changes nothing.
     """
 
     id: str
@@ -227,26 +270,33 @@ class Option(Value):
 
     @property
     def label(self) -> str:
-        """Its first line, which is a proposal's headline."""
+        """The first line of the option's text: its short name, or the headline of a proposal."""
         return self.text.partition("\n")[0]
 
     @property
     def bare_label(self) -> str:
-        """Its label in lower case, without the number that makes it unique in its room: "yes" for "Yes (2)"."""
+        """The label in lower case, without a number that was added to make it unique: "yes" for "Yes (2)"."""
         name, _, number = self.label.removesuffix(")").rpartition(" (")
         return (name if name and number.isdecimal() else self.label).casefold()
 
     @property
     def details(self) -> str:
-        """Its text without the label."""
+        """The option's text after its first line, in Markdown. Empty if the text has only one line."""
         return self.text.partition("\n")[2].strip()
 
     def list_lines(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
-        """Return the lines of its text, and then one for each fact. Verdicts number them from 1."""
+        """Return the non-blank lines of the option's text, followed by one line that describes each fact.
+
+        A twin's verdict refers to these lines by number, from 1. Times are worded as in `Meeting.describe_time`.
+        """
         return [*split_lines(self.text), *self.facts.describe(get_name, zone, viewer)]
 
     def has_begun(self, now: datetime, zone: ZoneInfo) -> bool:
-        """Return whether it is too late for a meeting: its hour has come, its days are over, or its series is."""
+        """Return whether it is too late to choose this option, because one of its meetings has no time left.
+
+        A meeting at 18:00 is too late from 18:00 on, an all-day meeting only when its last day is over, and a series
+        when no occurrence remains. An option without meetings is never too late.
+        """
         for meeting in self.facts.meetings:
             times = meeting.list_times(zone, now)
             has_hours = meeting.end - meeting.start < timedelta(hours=23)  # A day may lose an hour to summer time.
@@ -256,7 +306,11 @@ class Option(Value):
 
 
 def make_option(text: str, facts: Facts | None = None, ends: Collection[str] = ()) -> Option:
-    """Build an option, with the ID that follows from its text, its facts and the lines of the plan that it `ends`."""
+    """Build an option whose ID is a hash of its content, so that equal options have equal IDs.
+
+    Args:
+        ends: The IDs of the earlier decisions' lines, in the project's plan, that adopting the option would cancel.
+    """
     text = text.strip()
     facts = facts or Facts()
     ends = tuple(sorted(set(ends)))
@@ -272,7 +326,10 @@ def join_facts(parts: Sequence[Facts]) -> Facts:
 
 
 def join_options(options: Sequence[Option]) -> Option:
-    """Return what a room has adopted as one option, such as "Friday · Pizza", with all facts and each meeting once."""
+    """Merge the winners of a poll's lists into one option, such as "Friday · Pizza", that has all their facts.
+
+    Only the labels of their texts are kept. A single option is returned unchanged.
+    """
     if len(options) == 1:
         return options[0]
 
@@ -282,18 +339,21 @@ def join_options(options: Sequence[Option]) -> Option:
 
 
 ListKind = Literal["choice", "times", "tasks"]
-"""The options of `times` are nothing but days or hours. Each of `tasks` has one task, and all are shared out."""
+"""What a list holds: alternatives of any sort, only days or hours, or one task per option, all to be assigned."""
 
 
 class OptionList(Value):
-    """One thing that a question asks, such as the day or the dish. A poll decides each list on its own.
+    """The options for one part of a question. "When and what shall we eat?" has a list of days and one of dishes.
+
+    A poll decides each list on its own.
 
     Attributes:
-        options: If there are none, code lists days for `times`, and twins add what their people like to a `choice`.
-        picks: How many of the best options it takes.
+        options: May be empty. Code then fills a list of `times` with days, and twins fill a `choice` with what their
+            people like.
+        picks: How many options win, such as 3 for "the three best dishes".
         takes_ideas: Twins and people may add options to the listed ones.
-        is_lasting: What it picks, such as a rule or a name, outlives the meetings that its room decides.
-        no_change: The label of the option that leaves things as they are, if an LLM has found one.
+        is_lasting: The winner, such as a rule or a name, still holds after the meetings decided with it are over.
+        no_change: The label of the option that leaves things as they are, if the LLM that read the question found one.
     """
 
     name: str = Field(min_length=1, max_length=200)
@@ -306,12 +366,15 @@ class OptionList(Value):
 
     @property
     def is_open(self) -> bool:
-        """Whether it lists nothing, or welcomes more."""
+        """Whether participants may add options: the list is empty, or explicitly takes further ideas."""
         return self.takes_ideas or not self.options
 
     @property
     def is_motion(self) -> bool:
-        """Whether its options are "Yes" and "No". The first has the facts of what is proposed, and the second none."""
+        """Whether the list is a yes/no question, with exactly the options "Yes" and "No", in that order.
+
+        "Yes" carries the facts of what is proposed, and "No" has none.
+        """
         return [option.bare_label for option in self.options] == ["yes", "no"]
 
 
@@ -338,8 +401,10 @@ def _describe_fact(fact: OptionFact, get_name: GetName, zone: ZoneInfo, viewer: 
 
 
 def _describe_dish(dish: Dish) -> str:
+    """Return a dish's label with any listed contents, as in "Satay (with peanut, chicken)"."""
     return f"{dish.label} (with {', '.join(dish.contains)})" if dish.contains else dish.label
 
 
 def _name_people(people: tuple[str, ...], get_name: GetName) -> str:
+    """Return a suffix such as ", for Ana, Ben", or "" if `people` is empty, which means everybody."""
     return f", for {', '.join(map(get_name, people))}" if people else ""

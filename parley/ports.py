@@ -1,4 +1,12 @@
-"""Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
+"""The interfaces (ports) between Parley's core and its stores, its LLM and its other packages.
+
+Twins (`actors/`) and rooms (`negotiation/`) depend on these Protocols, and never import each other. Each Protocol's
+docstring names its implementation. `serving/composition.py` builds those of the server, and
+`scenarios/library/volatile/` has in-memory ones for the library.
+
+Start with `Journal`, which holds all state, and `Participant`, which is all that a room can ask of a twin. Then read
+`actors/twin.py` and `negotiation/rooms.py`.
+"""
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
@@ -21,52 +29,68 @@ from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from parley.schedule import Interval, Period
 
 NO_EVENT = ""
-"""The journal ID that selects entries without one in `MemoryStore.forget` and `FactGraph.retract`."""
+"""Pass this as a journal ID to `MemoryStore.forget` or `FactGraph.retract` to select the items that have none."""
 
 
 class Clock(Protocol):
-    """A source of the current time."""
+    """A source of the current time, injected so that tests can fix it. Implemented in `parley/clock.py`."""
 
     def now(self) -> datetime:
         """Return the current time as an aware datetime in UTC."""
 
 
 class Journal(Protocol):
-    """The append-only event log, the source of truth. All methods raise `SyncError` if it fails."""
+    """The append-only event log, from which all other state can be rebuilt.
+
+    Each twin, room and project has its own *stream* of events, with an address such as "twin/ana". An event's *version*
+    is its position in that stream, from 1. Its *key* is unique in the stream, which makes retries harmless. All methods
+    raise `SyncError` if the store fails.
+
+    Implemented by `PostgresJournal` in `memory/journal/events.py`.
+    """
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:
-        """Write events, to one or several streams, and their outbox rows in one transaction.
+        """Write events to one or several streams in one transaction, and queue them for the background workers.
+
+        Args:
+            transaction_id: Stored with each event, to trace it to the request that caused it.
+            fence: Proof that the writer holds the lease on a twin or room. See `Leases`.
 
         Returns:
-            The stored event for each new one. A stream and key that already exist are not written again.
+            The stored event for each given one. If its stream already has an event with that key, nothing is written,
+            and the existing event is returned.
 
         Raises:
-            Fenced: The lease named by `fence` has a newer owner.
+            Fenced: Another process has taken over the lease that `fence` names.
         """
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[StoredEvent]:
-        """Return up to `limit` events with a version above `after`, oldest first.
+        """Return up to `limit` events of a stream whose version (position) is above `after`, oldest first.
 
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
 
     async def read_room(self, stream: str) -> list[StoredEvent]:
-        """Return the events that a room's present state needs, oldest first.
+        """Return the events needed to rebuild a room's current state, oldest first.
 
-        Of an earlier count that did not close it, some questions and the summary may be missing.
+        This is cheaper than `read`: results that a later count has replaced may come without their summary and some of
+        their questions to people.
         """
 
     async def read_ledger(self, project: str) -> Ledger:
-        """Return the ledger of a project's plan. That of an unknown project is empty."""
+        """Return the history of a project's plan: the decisions that its rooms adopted, and later changes to them.
+
+        An unknown project has an empty ledger.
+        """
 
     async def head(self, stream: str) -> int:
-        """Return the version of the stream's last event, or 0 if it has none."""
+        """Return the version (position) of the stream's last event, or 0 if the stream is empty."""
 
     async def find(self, stream: str, key: str) -> StoredEvent | None:
-        """Return the stream's event with this natural key, or None.
+        """Return the event that was appended to a stream with this idempotency key, or None.
 
         Args:
             stream: The address of a journal stream, such as "twin/ana".
@@ -74,7 +98,10 @@ class Journal(Protocol):
 
 
 class LockingJournal(Journal, Protocol):
-    """A journal in which rival writers can take turns, as those must who want a room's last seat."""
+    """A journal that can read and append under one lock, so that two people cannot both take a room's last place.
+
+    Implemented by `PostgresJournal` in `memory/journal/events.py`.
+    """
 
     async def append_locked(
         self,
@@ -83,49 +110,68 @@ class LockingJournal(Journal, Protocol):
         decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
         transaction_id: str,
     ) -> list[StoredEvent]:
-        """Lock a stream, and append what the pure function `decide` makes of its events of these `kinds`."""
+        """Lock a stream, pass its events of these `kinds` to `decide`, and append the events that `decide` returns.
+
+        `decide` must have no side effects. Returns the stored events, as `append` does.
+        """
 
 
 class Leases(Protocol):
-    """Ownership of stream addresses. Methods that take a fence raise `Fenced` if it is stale."""
+    """Ensures that only one process at a time runs each twin or room.
+
+    Claiming a lease raises its *epoch*, a counter. The owner passes the address and epoch, as a `Fence`, with every
+    write. Methods that take a fence raise `Fenced` if another process has claimed the lease since.
+
+    Implemented by `PostgresLeases` in `memory/journal/leases.py`.
+    """
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Take the lease on an address, so that its previous owner can no longer write.
+        """Take the lease on a twin or room, so that the process that held it can no longer write.
 
         Args:
             address: The address of a twin or room, such as "twin/ana".
             owner: Identifies the process that takes the lease.
 
         Returns:
-            The lease's new epoch, and the journal position that is stored with it.
+            The lease's new epoch (the number of this claim, for a `Fence`), and the position in the event stream up to
+            which earlier owners have done their work.
         """
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """Move the journal position stored with the lease from `before` to `after`, by compare-and-swap."""
+        """Record that the lease's owner has processed its event stream up to the position `after`.
+
+        This is a compare-and-swap: it raises `Fenced` if the stored position is neither `before` nor `after`.
+        """
 
     async def beat(self, fence: Fence) -> None:
-        """Record a heartbeat of the owner."""
+        """Record that the lease's owner is still alive. A room without recent heartbeats is restarted elsewhere."""
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Set an alarm that survives `release`, once per `name`, and return the seconds left.
+        """Have the leased room woken after a delay, even if the lease is released, and return the seconds left.
 
         Args:
             fence: The token of the caller's lease.
+            name: Identifies the alarm. Setting the same name again keeps the original time.
             in_s: The delay in seconds.
         """
 
     async def clear_alarm(self, fence: Fence) -> None:
-        """Cancel the alarm, if there is one."""
+        """Cancel the wake-up that `alarm` has scheduled for this lease, if there is one."""
 
     async def release(self, fence: Fence) -> None:
-        """Mark the address as needing no owner. Its epoch is kept."""
+        """Give up the sole right to run a twin or room, marking it as idle rather than crashed."""
 
 
 class Snapshots(Protocol):
-    """The saved state of a stream's owner, and the events that complete it. Without one, the whole stream is read."""
+    """Stores a twin's computed state, so that it can start without replaying its whole event stream.
+
+    Implemented by `PostgresSnapshots` in `memory/journal/leases.py`.
+    """
 
     async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
-        """Return the state's JSON and its events as they are now, oldest first, or None.
+        """Return a stream's saved state as JSON with the events that it refers to, or None if there is no snapshot.
+
+        The events are read from the journal anew, oldest first, so they reflect any erasure since the save.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".
@@ -133,20 +179,30 @@ class Snapshots(Protocol):
         """
 
     async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:
-        """Replace the snapshot of the fence's address, unless the fence is stale. `state` must hold nobody's words."""
+        """Replace the snapshot of the stream that `fence` names. Do nothing if the caller has lost that lease.
+
+        Args:
+            schema: The ID of the state's format, such as "profile-2".
+            state: JSON that must contain no text of any person. Such text stays in events, where it can be erased.
+            event_ids: The events that `load` is to return with the state.
+        """
 
 
 @runtime_checkable
 class Embedder(Protocol):
-    """A sentence embedding model."""
+    """A model that turns texts into vectors, for search by meaning.
+
+    Implemented by `LocalEmbedder` in `memory/encoders/embedding.py` and `OpenAIEmbedder` in
+    `memory/encoders/remote_embedding.py`.
+    """
 
     @property
     def model(self) -> str:
-        """The model's name."""
+        """The name of the embedding model."""
 
     @property
     def dimension(self) -> int:
-        """The length of its vectors."""
+        """The number of components in each embedding vector."""
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         """Return one unit vector per text, in order.
@@ -157,7 +213,16 @@ class Embedder(Protocol):
 
 
 class NewMemory(Value):
-    """What a twin writes into its namespace. `journal_id` derives the memory's id; `whose`, `speaker`: see Evidence."""
+    """A piece of text to add to one person's `MemoryStore`, where their twin can find it by meaning.
+
+    Attributes:
+        journal_id: The ID of the event that the text comes from. A long text has several memories, which
+            `extra["part"]` numbers.
+        whose: Who wrote the text: the person, somebody else, an unknown author, or Parley itself.
+        speaker: The author if that is somebody else, or who supplied the text if the author is unknown.
+        expiration_date: The last day on which searches return it, as an ISO date. Only unimportant chat has one.
+        embedded_text: The text to compute the vector from, if that is not `text`.
+    """
 
     journal_id: str
     text: str
@@ -170,24 +235,30 @@ class NewMemory(Value):
     speaker: str | None = None
     session_id: str | None = None
     turn: int | None = None
-    expiration_date: str | None = None  # ISO date; only for low-importance chat
-    embedded_text: str | None = None  # what is embedded, when it is not the text itself
+    expiration_date: str | None = None
+    embedded_text: str | None = None
     extra: dict[str, str | int | float | bool | None] = Field(default_factory=dict)
 
     @property
     def expires_at(self) -> datetime:
-        """The first instant after its last UTC day, or the maximum time."""
+        """When the memory expires: at the end of `expiration_date` in UTC, or at `datetime.max` without one."""
         if self.expiration_date is None:
             return datetime.max.replace(tzinfo=UTC)
         return datetime.fromisoformat(self.expiration_date).replace(tzinfo=UTC) + timedelta(days=1)
 
     def derive_id(self, person: str) -> str:
-        """Derive its stable ID from its owner, its journal event and its part of that event."""
+        """Return the memory's ID, a hash of its owner, source event and part number, so that a retry gets the same."""
         return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
 class MemoryHit(NamedTuple):
-    """A memory that a search has found, as a part of a journal event, and its cosine with the query."""
+    """A result of a vector search, without its text.
+
+    Attributes:
+        journal_id: The ID of the event that the memory comes from.
+        cosine: The cosine similarity between the memory and the query.
+        part: Which of that event's memories it is, if the event has several.
+    """
 
     journal_id: str
     cosine: float
@@ -195,32 +266,44 @@ class MemoryHit(NamedTuple):
 
 
 class MemoryStore(Protocol):
-    """A vector store with one namespace of memories per person. All methods raise `RetrievalError`."""
+    """A vector store of texts ("memories"), kept separately for each person, and searched by meaning.
+
+    It is derived from the journal, and can be rebuilt. All methods raise `RetrievalError` if the store fails.
+
+    Implemented by `Mem0Store` in `memory/retrieval/mem0_store.py` and `Mem0Cloud` in `memory/retrieval/mem0_cloud.py`.
+    """
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
-        """Store memories and return their IDs in order. Idempotent by journal ID and part."""
+        """Store a person's memories and return their IDs in order. Writing a memory again adds no duplicate."""
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
+        """Return the person's unexpired memories most similar to `query`, best first, with the cosine as `score`."""
 
     async def find_nearest(self, person: str, query: str, *, limit: int, entries: bool) -> list[MemoryHit]:
-        """Return the nearest memories without their texts, best first. They may have expired.
+        """Return the IDs and similarities of the person's memories nearest to `query`, best first.
+
+        Unlike `search`, this loads no texts, and may include expired memories.
 
         Args:
-            entries: Search the entries, choices and values, whose source is "preference", or else all other memories.
+            entries: If true, search only the person's profile: its entries, their past choices and their values. If
+                false, search only the other memories, such as messages and documents.
         """
 
     async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]] | None:
-        """Return the unit vectors of these entries, or of all, as native float32 by journal ID.
+        """Return the stored embeddings of a person's profile entries, by the entry's journal ID.
 
-        An entry has one for each of its parts. A store that does not hand out its vectors returns None.
+        Each entry has one unit vector for each of its parts, as bytes of native float32. The result is None if the
+        store does not expose its vectors.
+
+        Args:
+            journal_ids: The entries to load, or None for all.
         """
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, including expired ones, in any order."""
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
-        """Delete the memories of these journal events and return their number."""
+        """Delete the person's memories that come from these journal events, and return how many were deleted."""
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
@@ -230,23 +313,36 @@ class MemoryStore(Protocol):
 
 
 class FactGraph(Protocol):
-    """A temporal graph with one group per person or project. All methods raise `RetrievalError`."""
+    """A knowledge graph whose edges ("facts") each hold for a period, such as "Ana likes sushi, since May".
+
+    Each person and each project has its own partition, called a *group*. The graph is derived from the journal, and can
+    be rebuilt. All methods raise `RetrievalError` if the database fails.
+
+    Implemented by `GraphitiGraph` in `graph/graphiti_graph.py`.
+    """
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
-        """Store facts. Each but a statement ends the one before it in its slot, in any order of arrival. Idempotent."""
+        """Store facts (edges with a period of validity) in the graph. Storing one again changes nothing.
+
+        Facts with the same source, relation and `slot` form a timeline: each ends when the next begins, whichever was
+        stored first. So a new vote ends the earlier one. A person's statements are exempt, because their profile
+        decides when those end: see `set_linked_ends`.
+        """
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
-        """Store entities, merging their attributes with stored ones. Idempotent.
+        """Store entities (the graph's nodes), merging their attributes with stored ones. Safe to repeat.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
 
     async def delete_entity(self, group: str, entity: Entity) -> None:
-        """Delete an entity of a graph partition, such as "project-trip", with its facts."""
+        """Delete a node and its facts (edges) from a graph partition, such as "project-trip"."""
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
-        """Delete the facts of these events and return their number. Facts they superseded hold again.
+        """Delete the facts that come from these journal events, and return how many were deleted.
+
+        An older fact that a deleted one had replaced becomes valid again.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
@@ -254,12 +350,15 @@ class FactGraph(Protocol):
         """
 
     async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
-        """Set when the facts of statements end. All that are not named hold until their stated end, if any.
+        """Set the end dates of a person's statements in the graph, as worked out from their later statements.
+
+        For example, "I am vegan" ends on the day of "I eat fish now". Each call replaces the previous one: a statement
+        that is not in `ends` holds until the end that it states itself, if any.
 
         Args:
             group: The graph partition of a person, such as "person-ana".
             source: The node from which the facts start.
-            ends: The latest time until which each event's facts hold, by its journal ID.
+            ends: The latest time until which each statement's facts hold, by its journal ID.
         """
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
@@ -270,11 +369,11 @@ class FactGraph(Protocol):
         """
 
     async def list_facts(self, group: str, at: datetime, *, slot: tuple[Entity, str, str] | None = None) -> list[Fact]:
-        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
+        """List the facts that hold at a time (`valid_at <= at < invalid_at`), ordered by `valid_at`, then ID.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
-            slot: Read only the slot with this source, relation and name.
+            slot: Return only the facts with this source node, relation and `Fact.slot`.
         """
 
     async def search(
@@ -288,37 +387,41 @@ class FactGraph(Protocol):
         limit: int = 5,
         relations: Sequence[str] = (),
     ) -> list[Fact]:
-        """Search statements and votes by meaning and keywords, best first.
+        """Search the graph's facts about what people said and how they voted, by meaning and keywords, best first.
 
         Args:
-            group: The group to search.
+            group: The graph partition of a person or project, such as "person-ana".
             query: The search text.
-            anchor: The source that facts must have, or None for any.
+            anchor: The node from which the facts must start, or None for any.
             at: The time at which facts must be valid.
             grace_days: Also return facts that ended within this many days before `at`.
             limit: The maximum number of facts.
-            relations: Search the facts with these relations instead.
+            relations: Search the facts with these relations, instead of statements and votes.
         """
 
     async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
-        """Search the named entities of a group, such as people and places, by meaning, best first."""
+        """Search a graph partition's named nodes, such as people and places, by meaning, best first."""
 
     async def clear(self, group: str) -> int:
-        """Delete a group and return the number of its facts."""
+        """Delete a person's or project's whole graph partition, and return how many facts it had."""
 
     async def reconnect(self) -> None:
-        """Forget all that is known about the database, after it was replaced by an empty one."""
+        """Drop the client's cached state about the database. Call it after replacing that with an empty one."""
 
     async def compact(self) -> bool:
-        """Rewrite the database's files without deleted data. Return False if that is not possible."""
+        """Rewrite the database's files so that no deleted data stays on disk. Return False if that is not possible."""
 
 
 class Tool(Value):
-    """The arguments of one tool. The LLM reads the subclass's docstring and field descriptions."""
+    """The base class of the tools that an LLM can call in a twin's chat. A subclass's fields are the arguments.
+
+    The LLM reads each subclass's docstring and field descriptions, so those are part of the prompt. The tools are in
+    `actors/chatting/workspace.py`.
+    """
 
     @classmethod
     def get_name(cls) -> str:
-        """Return the tool's name: that of its class, in snake case."""
+        """Return the name by which the LLM calls the tool: "search_memory" for the class `SearchMemory`."""
         return to_snake(cls.__name__)
 
 
@@ -330,65 +433,112 @@ class ChatMessage(Value):
 
 
 class ChatModel(Protocol):
-    """An LLM. Its methods raise `LlmError` once retries are exhausted."""
+    """An LLM. Its methods raise `LlmError` once retries are exhausted.
+
+    Implemented by `ProviderModel` in `parley/llm/model.py`, which other modules in that folder wrap with caching and
+    cost accounting.
+    """
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the complete response. JSON of `schema` is asked for; `parley.llm.answers` checks it."""
+        """Send a prompt to the LLM and return its whole response as text.
+
+        With a `schema`, the LLM is asked for JSON of that model. The response is not validated here: use `ask_and_read`
+        in `parley/llm/answers.py` for that.
+        """
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
-        """Yield the response in pieces as it is generated."""
+        """Send a prompt to the LLM and yield its response in pieces as it is generated."""
 
 
 class Observer(Protocol):
-    """The interface through which the projector delivers events to a twin."""
+    """Receives a person's new journal events, in order to keep their vector store and knowledge graph up to date.
+
+    The background worker in `serving/projection/projector.py` calls it. Implemented by `TwinMemory` in
+    `actors/knowing/twin_memory.py`.
+    """
 
     async def observe(self, batch: Sequence[StoredEvent]) -> int:
-        """Apply events of one person's stream to their projections, in order and at least once.
+        """Write new events of one person's stream to their vector store and knowledge graph.
+
+        Events are delivered in order, and may be delivered more than once.
 
         Returns:
-            The version of the last event applied.
+            The version (position in the stream) of the last event applied.
 
         Raises:
             SyncError: The batch was not acknowledged and must be delivered again.
         """
 
     async def restore_linked_ends(self) -> None:
-        """Write again when the person's linked views ended, after their facts were restored."""
+        """Write the end dates of the person's outdated statements to the knowledge graph again.
+
+        Call it after the graph's facts were restored from their events, which do not say when a later statement ended
+        them. See `FactGraph.set_linked_ends`.
+        """
 
 
 class Learner(Protocol):
-    """The interface through which twins learn from what their people submit to a room."""
+    """Turns what people do in a room, such as voting or agreeing, into events from which their twins learn.
+
+    Implemented by `ChoiceLearner` in `actors/advising/learning.py`.
+    """
 
     async def build_events(self, lesson: Lesson) -> list[NewEvent]:
-        """Build the twins' events, which the room appends with the submission. It calls no twin and no LLM."""
+        """Return the events that record a `lesson`, such as a person's vote, in their twin's event stream.
+
+        Nothing is stored, and no twin or LLM is called. The room appends the events in the same transaction as the vote
+        itself, so that neither can be lost without the other.
+        """
 
 
 class Participant(Protocol):
-    """The interface through which a room calls a twin. A twin that raises `VoteError` is absent."""
+    """All that a room (one group decision) can ask of a twin (the agent of one of its people).
+
+    If a call raises `VoteError`, the room goes on without that twin's answer. Rooms call through
+    `negotiation/twins/panel.py`. Implemented by `Twin` in `actors/twin.py`, which a server reaches through `TwinHandle`
+    in `actors/hosting/directory.py`.
+    """
 
     @property
     def person(self) -> str:
-        """The ID of the person represented."""
+        """The ID of the person whom this twin represents."""
 
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
-        """Return the person's position and confidential note. The twin reads none of the debate for them.
+        """Return the twin's opening statement on the question, and its confidential note for the mediator.
 
-        In a poll there is no note, and code words the position. It proposes what the person likes for open lists.
+        The twin sees no messages of other participants here, so nobody can steer what it discloses. In a poll there is
+        no note: code assembles the statement, and adds what the person likes to lists that take new options.
         """
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
-        """Answer one of the others' messages if there is anything to say, and add to the note what they bring up."""
+        """Return the twin's reply, if it has one, to one of the other participants' `question.messages`.
+
+        The result also has any profile entries that those messages made relevant, which join the twin's confidential
+        note for the mediator.
+        """
 
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Give a verdict on each option of a draft, and strike the lines that misstate or expose the person."""
+        """Return the twin's verdict (rating and vetoes) on each option of the draft.
+
+        If `draft.may_strike`, the response also names the lines that misstate or expose the twin's person.
+        """
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
-        """Object to a posted proposal in words, from those of these entries that the group may hear."""
+        """Return the twin's public objection to a proposal, or None if it has nothing that it may say.
+
+        The objection is written only from those profile entries in `entry_ids` that the group may hear.
+        """
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
-        """Return when the person is certainly not free on these days of the room's zone, without saying why."""
+        """Return the times in `period` at which the person is certainly busy, without saying why.
+
+        The days of `period` are those of the room's time zone.
+        """
 
     async def digest_limits(self) -> str:
-        """Return a hash that changes with the person's hard limits. A check has it as `limits_version`."""
+        """Return a hash that changes whenever the person's hard limits or appointments do.
+
+        A room compares it with `TwinVerdicts.limits_version` to tell whether the twin's verdicts are out of date.
+        """

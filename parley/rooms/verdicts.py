@@ -1,4 +1,14 @@
-"""What a twin is asked to judge, and its verdicts. They are the same in a debate, a poll and a recommendation."""
+"""The request and the response with which a twin (one person's agent) judges options for its person.
+
+A room sends a `DraftToJudge` and gets a `ResponseToDraft`. That holds the `TwinVerdicts`, with one `Verdict` for each
+option. Debates, polls and recommendations all use these types.
+
+Evidence is cited by *journal ID*, the ID of the stored event that holds a profile entry (one thing that the twin
+knows), an appointment or a text. So a room can count verdicts without reading anybody's private words.
+
+`actors/representing/judging/judge.py` produces verdicts. `negotiation/debate/count.py` and `negotiation/poll/count.py`
+count them.
+"""
 
 from typing import Literal
 
@@ -12,18 +22,25 @@ from parley.records import Value
 from parley.rooms.debate import Source
 
 FOR_FROM = 3.0
-"""A twin is for an option that it rates at least so high, on the scale from 0 to 5."""
+"""The lowest rating, on the scale from 0 to 5, that counts as being in favour of an option."""
 
 AGAINST_BELOW = 2.0
+"""A rating below this counts as being against an option. Ratings from here up to `FOR_FROM` are neutral."""
 
 NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
-"""Stands in for a journal ID where a doubt rests only on the clock in the person's time zone."""
+"""The `evidence_id` of a doubt that has no stored evidence: the meeting is at night in the person's time zone."""
 
 LimitKind = Literal["time", "money", "hours", "food", "access", "other"]
 
 
 class Breach(Value):
-    """A hard limit or an appointment, by its journal ID, and the option's `lines`, from 1, that break it or may."""
+    """A certain or possible conflict between an option and one of a person's hard limits or appointments.
+
+    Attributes:
+        evidence_id: The journal ID of the limit, such as an allergy or a budget, or of the appointment.
+        kind: What sort of limit it is.
+        lines: The option's lines that cause the conflict, numbered from 1 as in `Option.list_lines`.
+    """
 
     evidence_id: str
     kind: LimitKind = "other"
@@ -31,18 +48,24 @@ class Breach(Value):
 
 
 class Verdict(Value):
-    """A twin's judgement of one `option`, by ID, as a whole. Only its person sees it.
+    """A twin's judgement of one option for its person: a rating, and whether the option is possible for them.
+
+    Rooms count verdicts, but show each only to the person whom it is about.
 
     Attributes:
-        rating: From 0 to 5. None if the twin knows nothing that bears on the option.
-        vetoes: What makes it impossible for the person.
-        doubts: What might, so that the person has to be asked.
-        supporting: The journal IDs of the entries, choices and passages that speak for it.
-        against: The same for those that speak against it.
-        misses: The meetings, numbered from 1, that an optional participant cannot attend. They bring no veto.
-        is_skipped: On a list with several picks, others may have it if the person can have another pick.
-        sure: For a debate's proposal, the chance in percent that the person would be content not to have been asked.
-        reason: One sentence to the person. It stays with their twin, and no room gets it.
+        option: The option's ID.
+        rating: From 0 (worst) to 5 (best). None if the twin knows nothing relevant to the option.
+        vetoes: The conflicts that make the option impossible for the person. One veto rules it out for the group.
+        doubts: The conflicts that are not certain, so that the person has to be asked.
+        supporting: The journal IDs of the profile entries, earlier choices and texts that speak for the option.
+        against: The journal IDs of those that speak against it.
+        misses: The option's meetings, numbered from 1, that the person cannot attend, if their attendance is optional.
+            Such a clash is no veto.
+        is_skipped: The person cannot have this option, but does not veto it, because several options win and they can
+            have another. An example is one meat dish on a shared menu, for a vegetarian.
+        sure: For a debate's proposal, the chance in percent that the person would be content if the twin agreed without
+            asking them.
+        reason: One sentence that explains the verdict to the person. It is removed before a room gets the verdict.
     """
 
     option: str
@@ -58,41 +81,47 @@ class Verdict(Value):
 
     @property
     def limits(self) -> tuple[str, ...]:
-        """The sorted journal IDs of the limits and appointments that the option breaks, or may."""
+        """The sorted journal IDs of the hard limits and appointments that the vetoes and doubts cite."""
         return tuple(sorted({breach.evidence_id for breach in (*self.vetoes, *self.doubts)}))
 
     @property
     def counted_rating(self) -> float:
-        """Its rating, or 2.5 if that is unknown."""
+        """The rating to use in a count: `rating`, or the neutral 2.5 if that is unknown."""
         return NO_OPINION if self.rating is None else self.rating
 
     @property
     def expected_score(self) -> float | None:
-        """The score that the twin expects its person to give: 0 for a veto, and otherwise its rating."""
+        """The score from 0 to 5 that the person is predicted to give: 0 after a veto, else `rating`, or None."""
         return 0.0 if self.vetoes else self.rating
 
     @property
     def is_for(self) -> bool:
-        """Whether the twin rates the option 3 or more."""
+        """Whether the twin rates the option 3 or more out of 5. False if the rating is unknown."""
         return self.rating is not None and self.rating >= FOR_FROM
 
     @property
     def is_against(self) -> bool:
-        """Whether the twin rates the option below 2."""
+        """Whether the twin rates the option below 2 out of 5. False if the rating is unknown."""
         return self.rating is not None and self.rating < AGAINST_BELOW
 
 
 def predict_side(expected: float | None) -> int:
-    """Return 1 if an `expected_score` is for an option, -1 if it is against, and 0 if it is unknown or neutral."""
+    """Turn a predicted score from 0 to 5 into a side: 1 (for) from 3 up, -1 (against) below 2, and otherwise 0.
+
+    An unknown score, None, also gives 0.
+    """
     return 0 if expected is None else (expected >= FOR_FROM) - (expected < AGAINST_BELOW)
 
 
 class WorkLimits(Value):
-    """How much of a list of tasks a person can take on, for the solver. None stands for no known limit.
+    """How much work one person can take on, as input for the solver that assigns a list of tasks.
+
+    None in any field means that no such limit is known.
 
     Attributes:
-        hours: The most hours in all.
-        working_hours: Their hours on each day, if the tasks have days.
+        hours: The most hours that they can work in total.
+        max_tasks: The most tasks that they can take.
+        working_hours: The hours that they can work on each day, if the tasks have dates.
     """
 
     hours: float | None = Field(default=None, ge=0)
@@ -101,21 +130,31 @@ class WorkLimits(Value):
 
 
 class TwinVerdicts(Value):
-    """A twin's verdicts on some options, and what it knew when it gave them. It has no words.
+    """One twin's verdicts on a set of options, with markers of what the twin knew when it judged.
+
+    A room stores this object, in fields and variables named `check`, and uses the markers to tell when it must ask the
+    twin again. What a room gets has IDs, numbers and hashes, but none of the person's words.
 
     Attributes:
-        workload: Set if an option has a task without an owner.
-        limits_version: The twin's `digest_limits` just before it judged. No room closes on an outdated one.
-        limits_digest: A hash of the stated limits alone, as its `Opening` has. Appointments are in no note.
-        may_speak: The twin does not only vote.
-        settles: It would agree to a debate's proposal for its person, unless they take part themselves.
-        known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
-        booking_version: The stream version of the last booking that it knew, or 0.
-        plan_version: That of the briefing which it read.
-        has_unread: The person has unread text, which may state a limit that matters here.
-        is_reading: The twin was still reading its person's text.
-        awaits_text: Some of that is a message or a few files, for which a room waits, and not a long history.
-        llm_failure: Why only the facts were checked. If there are no verdicts either, the twin did not answer.
+        workload: How much work the person can take on. Set only if an option has an unassigned task.
+        limits_version: The result of `Twin.digest_limits` just before judging. If that hash has changed, the room asks
+            for new verdicts before it closes.
+        limits_digest: A hash of the limits that the person has stated, without appointments. If it differs from
+            `Opening.limits_digest`, the twin's confidential note to the mediator is out of date.
+        may_speak: The person lets the twin speak in this project, and not only vote.
+        settles: The twin is allowed and sure enough to agree to the debate's proposal on its person's behalf. The room
+            ignores this if the person takes part themselves.
+        known_limits: A short hash of each limit that the twin knew, and of each appointment that it cited. After the
+            decision, only those not listed here are reported as new conflicts.
+        booking_version: The position in the twin's event stream of the last booking (time or work reserved by a
+            decision) that it knew, or 0.
+        plan_version: The version of the project's plan, its list of decisions, that the twin was shown.
+        has_unread: Some of the person's text has not been read into the profile, and may state a relevant limit.
+        is_reading: The twin was still reading its person's messages or files.
+        awaits_text: The text being read includes a message or a few files, so the room waits for it. A room does not
+            wait for a long history.
+        llm_failure: Set if the LLM gave no answer, so that only code has checked the options' facts. A room also sets
+            it if the twin did not answer at all.
     """
 
     person: PersonId
@@ -134,22 +173,26 @@ class TwinVerdicts(Value):
     llm_failure: LlmFailure | None = None
 
     def get_verdict(self, option: str) -> Verdict:
-        """Return the verdict on the option with this ID, or else one that knows nothing."""
+        """Return the verdict on the option with this ID, or an empty one (no rating, no veto) if there is none."""
         return next((verdict for verdict in self.verdicts if verdict.option == option), Verdict(option=option))
 
 
 class DraftToJudge(Value):
-    """What a twin is asked to judge: a poll's options, or a proposal with the words around it.
+    """The material that a twin is asked to judge: a poll's options, or a debate's proposal with its explanation.
 
     Attributes:
-        options: A debate has its resolution here, or nothing if the mediator only has questions.
-        words: The lines of the proposal's explanation, and then what the mediator would ask other members in private.
-        is_proposal: It comes from a debate, whose mediator may be told what speaks against it.
-        may_strike: The mediator wrote it in sight of the notes, and no person has seen it.
-        picks: The labels of the listed options that the proposal takes.
-        diff: The change that a planner's proposal sums up.
-        confided: What the twin's own person has written to the mediator in this room.
-        heard: All that their notes have told the mediator here, in its words. Some of it may no longer hold.
+        options: The options that each get a verdict. In a debate, that is the proposal's resolution (the text that
+            people agree to), or nothing if the mediator only asks questions.
+        words: Further lines, which are not rated: the proposal's explanation, followed by the private questions that
+            the mediator wants to ask other members.
+        is_proposal: The draft comes from a debate, so the response may tell the mediator what speaks against it.
+        may_strike: The twin may strike (reject) lines that misstate or expose its person. True for a text that the
+            mediator wrote with access to confidential notes, and that no person has seen yet.
+        picks: The labels of the question's listed options that the proposal chooses.
+        diff: If a planner (an outside program) wrote the proposal, the detailed change that it summarises.
+        confided: What the twin's own person has written privately to the mediator in this room.
+        heard: The profile entries that this twin has passed to the mediator in this room, worded as the mediator got
+            them, so that the twin can spot a leak. Some may be out of date.
     """
 
     options: tuple[Option, ...] = ()
@@ -163,12 +206,14 @@ class DraftToJudge(Value):
 
 
 class ResponseToDraft(Value):
-    """A twin's answer to a draft. A room stores the `check`, and uses the rest at once.
+    """A twin's answer to a `DraftToJudge`: its verdicts, the lines that it rejects, and its grounds for objecting.
 
     Attributes:
-        struck: The lines that misstate or expose its person, numbered from 1 through the options and the `words`.
-        entries: In a debate, if it is against the proposal or vetoes it, the wordings of the entries that say so, as
-            far as the mediator may read them. It can object in words from those that are `is_open`.
+        check: The verdicts.
+        struck: The lines that misstate or expose the twin's person, and must not be published. They are numbered from
+            1, through the options' lines and then the draft's `words`.
+        entries: If the twin vetoes a debate's proposal or is against it, the profile entries behind that, as far as the
+            mediator may read them. A public objection may use only those marked `is_open`.
     """
 
     check: TwinVerdicts
