@@ -1,4 +1,22 @@
-"""One person's twin: it chats, recommends, briefs, debates and votes. It does not depend on Ray."""
+"""The `Twin`: the agent that knows one person, chats with them, and represents them in group decisions.
+
+This file is the twin's public face. Its methods load the current state, delegate the work, and record the outcome in
+the *journal*, the append-only event log. The API (`serving/api/`) and rooms (`negotiation/twins/panel.py`) call them.
+On a server, `actors/hosting/` runs twins on Ray, but this class does not depend on it.
+
+Where the work is done:
+
+- Chat: `actors/chatting/twin_chat.py`. Its prompts are `OWNER_PROMPT` and `GUEST_PROMPT` in
+  `actors/chatting/prompts.py`.
+- Who may hear what about the person: `actors/knowing/profile/disclosure.py`.
+- Speaking in a room: `actors/representing/speaking.py`.
+- Judging options: `actors/representing/judging/judge.py`.
+
+`TwinDependencies` is filled in `serving/twins/host.py` for a server, and in `scenarios/library/volatile/twin.py` for
+the library. With an LLM, its `jobs` are `LlmTwinJobs` in `actors/hosting/jobs.py`, its `answerer` is `LlmAnswerer` in
+`actors/chatting/job.py`, and its `matcher` is `LlmMatcher` in `actors/representing/judging/llm.py`.
+`offline/fallback.py` chooses between those and their stand-ins without an LLM.
+"""
 
 import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
@@ -54,31 +72,37 @@ from parley.text.quotation import name_or_default
 
 
 class _JustRestricted(VoteError):
-    """The person restricted an entry or a post while their twin was writing from it."""
+    """The person withdrew permission to use a profile entry or post while their twin was writing from it."""
 
 
 def _drop_reasons(check: TwinVerdicts) -> TwinVerdicts:
-    """Return a check without its words, as it may leave the twin."""
+    """Return the verdicts without their `reason` sentences, which are private and must not reach a room."""
     return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
 
 
 def _find_allowing(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
-    """Return the policy of the project that may hear most of what an answer has `cited`."""
+    """Return the disclosure policy, of one per project, that lets the twin share most of the `cited` evidence.
+
+    An asker may have several projects in common with the twin's person. This picks the project under which the answer
+    is checked and logged.
+    """
     ids = {evidence.id for evidence in cited}
     return max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
 
 
 class Twin:
-    """Speaks for one person. It owns their `memory`, and the `editor` of their profile.
+    """The agent of one person. It holds what is known about them (`memory`), and lets them correct that (`editor`).
 
-    It has four jobs, which follow in this order:
+    Its methods come in four groups, in this order:
 
-    - It chats: `reply`.
-    - It advises its person: `recommend`, and unasked `watch`.
-    - It informs planners: `brief` and `answer_inquiry`.
-    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `judge` and the rest.
+    - Chatting with its person or a teammate: `reply`.
+    - Advising its person: `recommend` on request, and `watch` unasked.
+    - Informing teammates and planners (outside programs that plan for a project): `brief` and `answer_inquiry`.
+    - Taking part in rooms, where a group decides a question: `write_position`, `judge` and the other methods of
+      `parley.ports.Participant`.
 
-    Call `activate` first. Methods may run concurrently: each chat session has its own lock.
+    Call `activate` first. Methods may run concurrently, but one sender's messages in a chat session are answered in
+    order.
     """
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
@@ -106,23 +130,32 @@ class Twin:
         return self.principal.uid
 
     async def activate(self, owner: str) -> Self:
-        """Load the twin's memory under a lease for the host `owner`."""
+        """Load the twin's state from storage, and return the twin, ready for use.
+
+        This takes the twin's lease (the sole right to write its state) for the process named `owner`.
+        """
         await self.memory.activate(owner)
         return self
 
     async def ready(self) -> None:
-        """Do nothing. A remote caller awaits this to know that the twin is active."""
+        """Do nothing. A remote caller awaits this to make the twin's host load it before the first real call."""
 
     async def warm_up(self) -> None:
-        """Prepare what a first chat would wait for: the profile, its indexes and its vectors. Raises RetrievalError."""
+        """Load and cache the profile's indexes and vectors, so that the first chat message is answered sooner.
+
+        Raises:
+            RetrievalError: The vector store is unavailable.
+        """
         no_message = RetrievalRequest(text="", session_id="", event_id="", asker=self.person)
         build_request(no_message, Retrieved(), self._fold, self._dependencies.clock.now())
         await self.memory.load_vectors()
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
-        """Answer a journaled message, after its sender's earlier unanswered ones in its session.
+        """Answer a chat message that the caller has already stored in the journal, and store the answer.
 
-        A repeated call returns the stored answer.
+        The sender's earlier unanswered messages in the session are answered first. A repeated call returns the stored
+        answer. `TwinChat.answer` in `actors/chatting/twin_chat.py` writes it, with `OWNER_PROMPT` or `GUEST_PROMPT`
+        from `actors/chatting/prompts.py`.
 
         Raises:
             RetrievalError: The journal has no such message.
@@ -148,20 +181,23 @@ class Twin:
         return shown.narrow(MessageAnswered).event.answer
 
     async def stop_replies(self, session_id: str) -> None:
-        """Stop writing the replies to the person's own unanswered messages in a session."""
+        """Cancel the replies in progress or waiting for the person's own messages in a chat session ("Stop")."""
         await self.memory.refresh()
         for message in select(self._fold.state.unanswered.values(), MessageSent):
             if message.event.session_id == session_id and message.event.sender == self.person:
                 self._chat.stop(message)
 
     def _find_oldest_unanswered(self, session_id: str, sender: str) -> StoredEvent[MessageSent]:
-        """Return the sender's first message in a session that has no answer yet. There must be one."""
+        """Return the sender's oldest chat message in this session that has no answer yet. There must be one."""
         unanswered = select(self._fold.state.unanswered.values(), MessageSent)
         in_session = (message for message in unanswered if message.event.session_id == session_id)
         return next(message for message in in_session if message.event.sender == sender)
 
     async def _answer_and_commit(self, message: StoredEvent[MessageSent]) -> Answer:
-        """Answer one message, and journal the answer with its cost and with the changes that the message asks for."""
+        """Answer one chat message, then store the answer and its LLM cost in the journal.
+
+        If the message was a command, such as "forget that", the command's events are stored in the same transaction.
+        """
         costs: list[Cost] = []
         with collect_costs(costs):
             stopwatch = Stopwatch()
@@ -184,10 +220,18 @@ class Twin:
     async def _answer_member(
         self, message: StoredEvent[MessageSent], search: RetrievalRequest, projects: Sequence[str], stopwatch: Stopwatch
     ) -> tuple[Answer, Sequence[NewEvent]]:
-        """Answer somebody who has these `projects` in common with the person as an inquiry there, and log it.
+        """Answer a chat message from a teammate or a planner program, using only what the person shares with them.
 
-        A message that names one of them is answered for that one alone. The log gets only the person's own words,
-        because the answer may also quote what others can take back.
+        The reply is released only if the twin is sure enough that its person would be content with it. The person's own
+        words that it cites are added to their disclosure log. Quotes of other people are not, because their authors may
+        withdraw them.
+
+        Args:
+            projects: The projects that the sender and the person have in common. If the message names one of them, only
+                what that project may hear is used.
+
+        Returns:
+            The answer, and the events to store with it.
         """
         sent = message.event
         projects = [project for project in projects if project == sent.project] or projects
@@ -195,7 +239,7 @@ class Twin:
         sayable = await select_sayable(policies, sent.content, self.memory.selector, self._similarity, search.cited)
 
         async def is_sure(reply: Reply) -> bool:
-            """Return whether a reply may leave the twin, with its quotes."""
+            """Return whether the person would likely be content for the asker to read this reply and its quotes."""
             text = join_answer(reply.text, [cited.quote for cited in reply.evidence])
             rated = Utterances(
                 [text], {"question": sent.content}, [cited.id for cited in reply.evidence], [sent.content]
@@ -211,26 +255,43 @@ class Twin:
         return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
-        """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""
+        """Run a self-test: ask the twin about a fact that its person confirmed, and see if it finds and uses it.
+
+        Neither the question nor the answer is stored.
+        """
         await self.memory.catch_up()
         return await self._chat.examine(fact, self._fold)
 
     async def examine_votes(self, question: RoomQuestion) -> list[float]:
-        """Predict the person's own votes in a room, and return the agreement on each list, from 0 to 1.
+        """Run a self-test: predict how the person voted in a past poll, from what the twin knew before the vote.
 
-        `question` is as it was first asked. Nothing is journaled. Raises LlmError or VoteError.
+        Args:
+            question: The poll's question, as it was first asked.
+
+        Returns:
+            For each list of options on which the person showed a preference, the share (0 to 1) of the twin's
+            favourites that they also ranked first. Nothing is stored.
+
+        Raises:
+            LlmError: The LLM failed, so nothing was measured.
+            VoteError: The twin could not load its state.
         """
         async with self._enter_room(question) as policy:
             return await replay_votes(self._judge, policy.profile, question)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank or propose options for the person, and journal that. A repeated request ID returns the stored result."""
+        """Rank the request's options for the person, or suggest some, and store and return that recommendation.
+
+        A repeated request ID returns the stored recommendation.
+        """
         return await self._store_recommendation(await self.adviser.recommend(request))
 
     async def watch(self, request: WatchRequest) -> RecommendationRecord | None:
-        """Compare a project's plan with the news, and journal and return what the person should know, if anything.
+        """Look for anything in a project's news that the person should act on, and return a recommendation or None.
 
-        It calls the LLM once, and not at all without news. A repeated request ID returns the stored recommendation.
+        One LLM call compares the project's plan (its standing decisions) with new posts, decisions and profile entries.
+        Without anything new, no call is made. A recommendation is stored, and a repeated request ID returns the stored
+        one. `serving/workers/watching.py` calls this in the background.
         """
         stored = await self._dependencies.journal.find(self._stream, f"recommendation:{request.id}")
         if stored and isinstance(stored.event, Recommended):
@@ -247,11 +308,11 @@ class Twin:
         return recommendation and await self._store_recommendation(recommendation)
 
     async def read_project_texts(self, project: str, ids: Sequence[str]) -> list[Evidence]:
-        """Return a project's texts with these journal IDs, without what was withdrawn, replaced or withheld."""
+        """Load a project's messages and notes by their journal IDs, omitting withdrawn, replaced or withheld text."""
         return await self.memory.retrieval.shared.load_texts(project, ids)
 
     async def _store_recommendation(self, recommendation: RecommendationRecord) -> RecommendationRecord:
-        """Journal a recommendation, and return it or the earlier one with its ID."""
+        """Store a recommendation in the journal and return it. If its ID is already stored, return the earlier one."""
         new = NewEvent(
             stream=self._stream,
             key=recommendation.subject,
@@ -271,10 +332,16 @@ class Twin:
         *,
         is_quick: bool = False,
     ) -> MemberBrief:
-        """Return for a planner what the project may hear of the person, closest to `topic` first, and journal that.
+        """Return a brief: the statements about the person that a project may hear, most relevant to `topic` first.
 
-        With a `period`, the brief also gives the hours that they can work in it. It is for the person `asker`, or for
-        the `program` with this planner ID. If it `is_quick`, embeddings alone choose among many entries.
+        Teammates and planner programs use briefs to plan around the person. What a brief reveals is added to the
+        person's disclosure log.
+
+        Args:
+            period: If given, the brief also says how many hours the person can work in it.
+            asker: The ID of the person who asks, or None if a program does.
+            program: The planner ID of the program that asks, if any.
+            is_quick: Choose among many statements by embeddings alone, instead of having the LLM shortlist them.
         """
         briefer = await self._load_briefer(project, topic)
         brief = await briefer.write_brief(topic, period, is_quick=is_quick)
@@ -283,7 +350,15 @@ class Twin:
         return brief
 
     async def answer_inquiry(self, project: str, question: str, asker: str | None, program: str = "") -> TwinAnswer:
-        """Answer from what the person discloses, and the plan, after journaling it. `asker` is None for a `program`."""
+        """Answer a question that a teammate or a program puts to a project's twins, such as "Who can drive?".
+
+        The answer uses only what the person lets that project hear, and the project's decisions. It is added to the
+        person's disclosure log before it is returned.
+
+        Args:
+            asker: The ID of the person who asks, or None if a program does.
+            program: The planner ID of the program that asks, if any.
+        """
         briefer = await self._load_briefer(project, question)
         decisions = await self._dependencies.find_decisions(project, question, None)
         answer, read = await briefer.answer_inquiry(Inquiry.build(question, decisions, self.principal.timezone))
@@ -294,7 +369,10 @@ class Twin:
         return answer
 
     async def _load_briefer(self, project: str, topic: str) -> Briefer:
-        """Read the waiting messages, then prepare to inform a project, with the person's posts on a topic."""
+        """Build the `Briefer` that tells a project about the person, with their own posts there on `topic`.
+
+        The person's latest chat messages are read into the profile first, so that it is up to date.
+        """
         await self.memory.read_ahead_of_queue()
         policy = await self.editor.load_policy(project)
         policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
@@ -311,10 +389,17 @@ class Twin:
         answer: str = "",
         read: Collection[str] = (),
     ) -> None:
-        """Journal the wordings that a brief has `said`, or the `answer` to a `question` with those that it cites.
+        """Record in the person's disclosure log what the twin has told a teammate or a program outside a room.
 
-        An asker's briefs of one day share a line of the disclosure log, and so do their repetitions of a question.
-        Only what that line lacks is written. `read` has the IDs of all else that may have shaped the answer.
+        The log has one line per project, day, asker and question, and only what that line lacks is written. So a
+        program that asks every minute does not flood the log.
+
+        Args:
+            said: The profile entries and posts that were revealed, in the wording that the asker got.
+            asker: The ID of the person who asked, or None for a `program`.
+            question: What was asked, or "" for a brief (a summary of the person on a topic).
+            answer: The twin's answer to `question`.
+            read: The IDs of all entries and posts in the answer's prompt. Erasing any of them erases the answer.
         """
         today = self._dependencies.clock.now().date()
         line = BRIEF_PREFIX + derive_id("brief", project, today, question, asker, program).hex[:16]
@@ -338,14 +423,25 @@ class Twin:
         await self._log_disclosure(record)
 
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
-        """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
+        """Return the twin's opening statement in a room and, in a debate, its confidential note for the mediator.
+
+        The profile entries and posts behind both are logged before they leave the twin. If the person restricts one of
+        those while the twin is writing, it starts again, once.
+
+        Raises:
+            VoteError: The twin cannot take part now, for example because a store is unavailable.
+        """
         with suppress(_JustRestricted):
             return await self._write_opening(question, mode)
         return await self._write_opening(question, mode)
 
     async def _write_opening(self, question: RoomQuestion, mode: Mode) -> Opening:
-        """Write a position and a note from what the person allows now."""
-        importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
+        """Write the twin's opening statement and note once, from the person's current profile and permissions.
+
+        The result also says whether the twin is still reading text, and has a hash of the limits that it knew.
+        """
+        # Ask before the profile is loaded. An import that ends in between would be neither in it nor reported.
+        importing = await self.memory.has_waiting_text()
         await self.memory.read_ahead_of_queue()
         async with self._enter_room(question) as policy:
             digest = self._digest_unsaid_limits(policy, question)
@@ -354,18 +450,30 @@ class Twin:
         return opening.replace(importing=importing, limits_digest=digest)
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
-        """Answer another member and add to the note, after journaling the sources of both. Raises VoteError."""
+        """Return the twin's reply, if any, to another participant in a debate, and additions to its mediator's note.
+
+        The profile entries and posts behind both are logged before they leave the twin.
+
+        Raises:
+            VoteError: The twin cannot take part now, for example because a store is unavailable.
+        """
         async with self._enter_room(question) as policy:
             topic = " ".join(message.text for message in question.messages if message.person != self.person)
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
             return await self._build_speaker(policy, question).write_reply()
 
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Judge a draft with all that the twin knows. The reasons and the entries used are journaled.
+        """Give a room the twin's verdicts (ratings and vetoes) on a draft's options, using private knowledge too.
 
-        Raises VoteError.
+        The room gets no reasons. Those are stored for the person alone (see `load_explanations`), and only if the draft
+        is one that people may see. The disclosure log records which profile entries go to the mediator, and which hard
+        limits stood against an option.
+
+        Raises:
+            VoteError: The twin cannot take part now, for example because a store is unavailable.
         """
-        version = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
+        # Hash before judging, so that a limit which arrives meanwhile makes these verdicts count as outdated.
+        version = await self.digest_limits()
         reading = await self.memory.check_reading()
         async with self._enter_room(question, draft) as policy:
             digest = self._digest_unsaid_limits(policy, question)
@@ -385,12 +493,15 @@ class Twin:
         return response.replace(check=check.replace(may_speak=policy.mode != "only_vote", settles=settles))
 
     async def _is_resting(self) -> bool:
-        """Return whether the twin settles nothing for now, since its person has left a digest unread for too long."""
+        """Return whether the twin must pause agreeing to proposals on its person's behalf.
+
+        The person gets a daily digest of such agreements. The twin pauses while one has been unread for over a week.
+        """
         before = self._dependencies.clock.now() - MAX_UNREAD_TIME
         return await self._dependencies.has_unread_digest(self.person, before)
 
     async def preview_verdicts(self, question: RoomQuestion) -> TwinVerdicts:
-        """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""
+        """Return the verdicts that the twin would now give on a poll's options, without reasons, and store none."""
         reading = await self.memory.check_reading()
         async with self._enter_room(question) as policy:
             response = await self._give_verdicts(
@@ -401,9 +512,14 @@ class Twin:
     async def _give_verdicts(
         self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge, reading: ReadingStatus
     ) -> ResponseToDraft:
-        """Judge a draft, and tell of the text that is still unread. For a poll, a member's twin reads their project.
+        """Run the `Judge` on a draft, and mark the verdicts if text that the twin has yet to read could change them.
 
-        `reading` is from before the policy was loaded, or an import that ends meanwhile would be missed.
+        It first adds context to `policy`: the person's posts that the twin has cited in the room and, in a poll of a
+        project to which they belong, other members' messages about the question.
+
+        Args:
+            reading: The status of the person's imports. Take it before loading `policy`, or an import that ends in
+                between is neither in the profile nor reported as unread.
         """
         if not (policy.is_guest or draft.is_proposal):
             policy.conversation = await self.memory.retrieval.shared.search_messages(question)
@@ -423,38 +539,63 @@ class Twin:
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
-        """Object to a proposal from these entries alone, after journaling those that it cites. Raises VoteError."""
+        """Return the twin's public objection to a proposal, or None if it has nothing that it may say.
+
+        It is written only from those profile entries in `entry_ids` that the group may hear. The ones that it cites are
+        logged first.
+
+        Raises:
+            VoteError: The twin cannot take part now, for example because a store is unavailable.
+        """
         draft = DraftToJudge(options=(proposal.resolution,))
-        async with self._enter_room(question, draft) as policy:  # as for its verdict
+        async with self._enter_room(question, draft) as policy:  # Selects the same entries as `judge` did.
             return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
 
     async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
-        """Return each entry or appointment that a verdict cites in words, for the person's eyes only."""
+        """Describe in words each profile entry or appointment that a verdict cites by ID. Show only the person."""
         profile = await self.memory.profile()
         return [describe_evidence(profile, id) for id in ids]
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
-        """Return when the person is certainly not free on these days, without saying why. Raises VoteError."""
+        """Return the times in `period` at which the person is certainly busy, without saying why.
+
+        Raises:
+            VoteError: The twin cannot take part now, for example because a store is unavailable.
+        """
         async with self._enter_room(question) as policy:
             return await asyncio.to_thread(list_busy_times, policy.profile, question, period)
 
     async def may_need_unread(self, question: RoomQuestion, draft: DraftToJudge | None = None) -> bool:
-        """Return whether a limit in unread text could matter to a draft, by default a poll's options."""
+        """Return whether text that the twin has not read yet could hold a limit, such as an allergy, that matters.
+
+        It could if an option has dishes, or if the question may be about food or a place. The options are those of
+        `draft`, or else the question's own. A draft without options gives False.
+        """
         options = draft.options if draft else question.options
         has_dishes = any(option.facts.dishes for option in options)
         return has_dishes or (bool(options or not draft) and self._jobs.may_have_topic(question))
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
-        """List what has come to speak against a decision, for the person's eyes only. Raises VoteError."""
+        """List the person's limits, appointments and strong dislikes that newly conflict with an adopted decision.
+
+        Those that the twin knew when it voted are left out. Show the result only to the person.
+
+        Raises:
+            VoteError: The twin could not load its state.
+        """
         async with self._enter_room(query.question, DraftToJudge(options=query.options), for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
             return await find_conflicts(self._judge, policy.profile, query)
 
     async def digest_limits(self) -> str:
-        """Return a hash that changes with all that can rule an option out: limits, appointments, work and unread text.
+        """Return a hash of everything that can make an option impossible for the person.
 
-        Waiting messages are read first, because one may state a limit. The hash also covers where the twin may settle,
-        so that no room closes on a permission that has been taken back.
+        A room compares it with the hash stored with the twin's verdicts, and asks again before closing if they differ.
+        It covers hard limits, appointments, booked tasks and costs, and whether text is unread. It also covers the
+        projects in which the twin may agree on the person's behalf, so that no room closes on a permission that has
+        been withdrawn.
+
+        The person's latest chat messages are read first, because one may state a limit.
         """
         await self.memory.read_ahead_of_queue()
         reading = await self.memory.check_reading()
@@ -468,23 +609,35 @@ class Twin:
         return derive_id("all_limits", stated, digest_limits(profile), unread, *duties, *settling).hex
 
     async def digest_stated_limits(self) -> str:
-        """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
+        """Return a hash of the hard limits and strong dislikes that the person has stated, or "" if there are none.
+
+        Unlike `digest_limits`, it ignores appointments. When it changes, `serving/projection/recounts.py` checks
+        adopted decisions for new conflicts.
+        """
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
     def _digest_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
-        """Hash the stated limits for a note. What the person has said in this room is no news to its mediator."""
+        """Hash the person's stated limits, except those learned from their own messages in this room.
+
+        When this hash changes, the twin's confidential note to the mediator is out of date. The mediator reads the
+        room's messages anyway, so a limit stated there needs no new note.
+        """
         unsaid = policy.whole.replace(entries=policy.drop_said(policy.whole.entries, question.messages))
         return digest_stated_limits(unsaid, self._fold.state.forgotten_answers)
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
-        """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
+        """Return the hard limits that the person marked "do not use", and that a room's winning option may break.
+
+        Such limits count in no vote, so this is how the person can learn that the result conflicts with one.
+        """
         async with self._enter_room(question, DraftToJudge(options=(winner,))) as policy:
             return await check_unused(self._judge, policy, question, winner)
 
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, str]:
-        """Return the reason of each of the twin's verdicts in a room, by option ID, for the person alone.
+        """Return the one-sentence reason for each of the twin's verdicts in a room, by option ID, for its person only.
 
-        They may repeat what it read. So there are none if that includes a withdrawn post, or a `hidden` message's ID.
+        A reason may quote any message or post that the twin read while judging. So the result is empty if one of those
+        posts has been withdrawn, or one of those messages is among the `hidden` message IDs.
         """
         explained = await self._load_explained(room)
         if explained is None or not set(hidden).isdisjoint(explained.messages):
@@ -499,9 +652,11 @@ class Twin:
     async def _enter_room(
         self, question: RoomQuestion, draft: DraftToJudge | None = None, *, for_conflicts: bool = False
     ) -> AsyncGenerator[DisclosurePolicy]:
-        """Catch up with the journal, and yield what the twin may use and say in a room: see `load_policy`.
+        """Bring the twin's state up to date, and yield the policy that says what it may use and say in a room.
 
-        Any ServerError but the LLM's becomes a VoteError, also if it is raised inside the block.
+        Every method that serves a room runs inside this block. A `ServerError` in it, such as a store's outage, becomes
+        a `VoteError`, so that the room goes on without this twin. An `LlmError` is left as it is. The arguments are
+        those of `ProfileEditor.load_policy`.
         """
         try:
             await self.memory.refresh()
@@ -513,7 +668,10 @@ class Twin:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error
 
     async def _load_explained(self, room: str) -> Explained | None:
-        """Return the latest reasons for a room's verdicts, or None if there are none since the twin last forgot."""
+        """Return the latest stored reasons for the twin's verdicts in a room, or None if there are none.
+
+        Reasons from before the person last made the twin forget something also give None, since they may quote it.
+        """
         await self.memory.catch_up()
         stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
         if stored and stored[-1].version > self._fold.state.forgotten_version:
@@ -523,7 +681,11 @@ class Twin:
     async def _save_explanations(
         self, question: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, str]
     ) -> None:
-        """Journal the reasons of verdicts, unless they are unchanged or may quote what was forgotten meanwhile."""
+        """Store the reasons for the twin's verdicts in a room, by option ID, with the IDs of the texts that it read.
+
+        Nothing is stored if they are unchanged, or if the person made the twin forget something while it was judging,
+        since a reason may quote that.
+        """
         event = Explained(project=question.project, room=question.room, explanations=explanations)
         if explanations:
             event = event.replace(
@@ -542,17 +704,17 @@ class Twin:
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
     def _build_speaker(self, policy: DisclosurePolicy, question: RoomQuestion) -> Speaker:
-        """Build the writer of the twin's messages in a room. It journals what they cite before it returns them."""
+        """Build the `Speaker` that writes the twin's messages in a room, and logs their sources with `_log_sources`."""
         log_sources = partial(self._log_sources, policy, question)
         return self._jobs.build_speaker(policy, question, log_sources, self.memory.selector)
 
     async def _log_sources(self, policy: DisclosurePolicy, question: RoomQuestion, ids: Collection[str]) -> None:
-        """Journal that the twin is about to speak in a room from the entries and posts with these IDs.
+        """Record in the disclosure log that the profile entries and posts with these IDs are about to reach a room.
 
-        If the person restricts one of them later, the room is found through this record.
+        If the person later forgets or restricts one of them, this record tells which rooms to withdraw it from.
 
         Raises:
-            VoteError: The person has restricted one of them since the policy was loaded.
+            VoteError: The person has restricted one of them since `policy` was loaded, so the text must not be sent.
         """
         if not ids:
             return
@@ -569,14 +731,15 @@ class Twin:
             raise _JustRestricted("what it may say has just changed", retryable=True)
 
     def _build_disclosure(self, question: RoomQuestion) -> DisclosureRecord:
-        """Start a disclosure record for a room. Its audience is the other participants and whoever opened it."""
+        """Return an empty disclosure log record for a room, naming as readers the other participants and its opener."""
         audience = {*question.participants, question.opened_by or self.person} - {self.person}
         return DisclosureRecord(project=question.project, room=question.room, audience=tuple(sorted(audience)))
 
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
-        """Append a record to the person's disclosure log.
+        """Append a record to the disclosure log, in which the person can see what their twin has shared with whom.
 
-        An equal record is written once, and again only after a withdrawal.
+        An identical record is stored only once. The exception is a record that cites entries or posts: after any
+        withdrawal it is stored anew, since it may share again what was taken back.
         """
         since = self._fold.state.told.withdrawn_version if record.named else 0
         new = NewEvent(

@@ -1,4 +1,18 @@
-"""Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
+"""Answer one chat message to a twin. Start at `TwinChat.answer`, which `Twin.reply` in `actors/twin.py` calls.
+
+    search for evidence -> write the reply -> learn from the message -> run any command -> report what changed
+
+The sender is the twin's *owner* (the person whom it represents) or a *guest* (anybody else), who gets only what the
+owner shares with a common project. A *receipt* is a notice that code, and not the LLM, adds beside the reply, for
+example to say what was recorded.
+
+The prompts are `OWNER_PROMPT` and `GUEST_PROMPT` in `actors/chatting/prompts.py`. They are sent through
+`dependencies.answerer`, which is `LlmAnswerer` in `actors/chatting/job.py`: that runs `actors/chatting/llm.py`, and
+`actors/chatting/rendering.py` lays out the request. Without an LLM, the answerer is `offline/chat/generator.py`.
+
+The search is in `actors/chatting/retrieval.py`, and commands such as "forget that" are in
+`actors/chatting/commands.py`.
+"""
 
 import asyncio
 import logging
@@ -57,19 +71,22 @@ from parley.schedule import DateRange
 
 log = logging.getLogger(__name__)
 
-_MAX_FRESH = 40  # unindexed messages that are added to the evidence
-_RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
+_MAX_FRESH = 40  # the most messages that are added to the evidence because the vector store lacks them so far
+_RECALL_DEPTH = 5  # `examine` counts a fact as retrieved if it is among so many top results
 _STOPPED = "You stopped this answer, so I may not have done what you asked."
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
 
 def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
-    """Return the channel on which an answer is streamed."""
+    """Return the name of the publish/subscribe channel on which the answer to a chat message is streamed."""
     return f"tokens/{person}/{make_message_key(session_id, message_id)}"
 
 
 def build_answer_event(message: StoredEvent[MessageSent], answer: Answer, now: datetime) -> NewEvent[MessageAnswered]:
-    """Build the event that answers a message."""
+    """Build the journal event that stores the twin's answer to a chat message.
+
+    Its key is derived from the message, so a retry cannot store a second answer.
+    """
     sent = message.event
     event = MessageAnswered(
         project=sent.project, session_id=sent.session_id, message_id=sent.message_id, turn=sent.turn + 1, answer=answer
@@ -80,15 +97,18 @@ def build_answer_event(message: StoredEvent[MessageSent], answer: Answer, now: d
 
 @dataclass
 class _Exchange:
-    """A message and its answer so far. Each step of `TwinChat.answer` adds to it.
+    """The working state for answering one chat message. Each step of `TwinChat.answer` adds to it.
 
     Attributes:
         search: The search for the message, which also says what its sender may see.
-        found: The results of that search, and the session's earlier turns.
-        sink: Streams text to the sender.
-        fold: What the twin knows. After a command, it is a copy that already shows the command's effect.
-        recorded: What the message has changed in the profile.
-        events: What must be committed with the answer.
+        found: The results of that search, and the session's earlier messages and answers.
+        toolbox: The tools that the LLM may call for this message.
+        sink: Streams pieces of the reply to the sender, if that is the twin's own person.
+        fold: The twin's state, computed from its events. After a command such as "forget that", it is a copy that
+            already shows the command's effect.
+        recorded: What the twin has learned from the message: the profile entries that it added or ended.
+        answer: The answer so far.
+        events: The events to store together with the answer, such as those of a command.
     """
 
     message: StoredEvent[MessageSent]
@@ -103,14 +123,17 @@ class _Exchange:
     events: Sequence[NewEvent] = ()
 
     def report(self, kind: ReceiptKind, part: Answer) -> None:
-        """Add what code has to say, as a receipt beside the reply."""
+        """Merge `part` into the answer, turning its text into a receipt: a notice shown apart from the LLM's reply."""
         if part.text:
             part = part.replace(text="", receipts=[*part.receipts, Receipt(kind=kind, text=part.text)])
         self.answer = _join_answers(self.answer, part)
 
 
 class TwinChat:
-    """Answers the chat messages of the twin's owner and of guests. The twin commits what it returns."""
+    """Writes a twin's chat answers, for its own person (the owner) and for other people (guests).
+
+    It does not store an answer: `Twin` does that with what `answer` returns.
+    """
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies, memory: TwinMemory) -> None:
         self._principal = principal
@@ -120,7 +143,10 @@ class TwinChat:
         self._stops: defaultdict[UUID, asyncio.Event] = defaultdict(asyncio.Event)  # by the message's event ID
 
     def stop(self, message: StoredEvent[MessageSent]) -> None:
-        """End the writing of a message's reply, now or when its turn comes. What it states is still recorded."""
+        """Cancel the writing of the reply to a message, now or as soon as it starts.
+
+        The twin still learns from what the message states.
+        """
         self._stops[message.id].set()
 
     async def answer(
@@ -130,21 +156,24 @@ class TwinChat:
         stopwatch: Stopwatch,
         is_sure: Callable[[Reply], Awaitable[bool]] | None = None,
     ) -> tuple[Answer, Sequence[NewEvent]]:
-        """Answer a message of the owner or of a guest. The owner's text is streamed on its channel.
+        """Answer a chat message, learn from it, and prepare any command in it, such as "forget that".
 
-        What the message states is recorded after an LLM's answer, and before anything that depends on it.
-        Earlier decisions are checked against it in the background, and the inbox tells of a conflict.
+        Only a message of the twin's own person (the owner) can change the profile or give a command, and only their
+        reply is streamed while it is written. With an LLM, the reply comes first and the learning afterwards, so that
+        its text appears sooner. A background job later checks whether a new limit conflicts with earlier decisions.
 
         Args:
-            search: From `plan_search`. It says what the sender may see.
-            stopwatch: Times the retrieval. It was started before the search was planned.
-            is_sure: Says whether a guest may have a reply. If not, they get that of a twin that does not know.
+            search: The result of `plan_search`, which says what the sender may see.
+            stopwatch: Measures the retrieval time. The caller starts it before `plan_search`.
+            is_sure: For another sender, decides whether a reply may be sent. If not, they are told that the owner has
+                not shared that, exactly as if the twin did not know.
 
         Returns:
-            The answer, and the events that must be committed with it.
+            The answer, and the events that the caller must store in the same transaction.
         """
         is_owner = message.event.sender == self._principal.uid
-        was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
+        # Ask now: an import that ends while the LLM writes is still missing from this answer.
+        was_importing = await self._dependencies.is_importing(self._principal.uid)
         await self._announce(message.event, "Looking through what I know")
         exchange = await self._gather_evidence(message, search, stopwatch)
 
@@ -168,7 +197,7 @@ class TwinChat:
         if is_owner:
             exchange.report("recorded", _report_recorded(exchange, is_statement=reply.is_statement))
             exchange.report("offer", offer_correction(exchange.recorded, exchange.fold.profile))
-            if reply.leaves_unread:  # An LLM never says so: a sentence on which it fails is set aside.
+            if reply.leaves_unread:  # Only the answerer without an LLM sets this.
                 _report_unread(exchange)
             if was_importing:
                 exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
@@ -181,7 +210,7 @@ class TwinChat:
     async def _gather_evidence(
         self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
     ) -> _Exchange:
-        """Start an exchange with all that its answer may rest on."""
+        """Search the twin's memory for a message, and return the working state with the results and earlier turns."""
         sent = message.event
         fold = self._memory.fold
 
@@ -190,21 +219,23 @@ class TwinChat:
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
 
         if search.cited:
-            with suppress(RetrievalError):  # The search has named what is unavailable.
+            with suppress(RetrievalError):  # `found.missing` already names the stores that are down.
                 await self._retrieval.add_cited(search, found)
 
         toolbox = self._build_toolbox(sent, search, fresh)
         return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, stopwatch)
 
     async def _report_retrieval(self, seconds: float) -> None:
-        """Log a message's retrieval time, and add it to the server's metrics."""
+        """Log how long it took to gather the evidence for a message, and add that time to the server's metrics."""
         log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * seconds, 1)})
         await self._dependencies.count_retrieval(seconds)
 
     async def _generate_reply(self, exchange: _Exchange) -> Reply:
-        """Have the generator answer the message, or recognise its command.
+        """Return the reply to a chat message, or the command that the message gives. Usually the LLM writes it.
 
-        A button's tool call and a pick from a list need no generator. Their replies are empty, for later steps to fill.
+        Three kinds of message bypass the LLM here. A button's tool call and a choice from a numbered list ("1 and 3")
+        get a reply without text, which later steps of `answer` fill. The approval of a drafted question sends that
+        question to the teammates' twins.
         """
         message = exchange.message
         if message.event.tool:
@@ -218,7 +249,11 @@ class TwinChat:
         return await self._write_until_stopped(exchange)
 
     async def _ask_team(self, sent: MessageSent, approved: GroupQuestion) -> Reply:
-        """Send the question that the owner has read and approved, and reply with the twins' answers as receipts."""
+        """Send the teammates' twins a question that the person has approved, and return their answers as the reply.
+
+        The answers are receipts (notices that code adds), so no LLM rewords them. If the question is refused, the reply
+        has the error's message instead.
+        """
         await self._announce(sent, "Asking the others' twins")
         workspace = await self._dependencies.open_workspace()
         try:
@@ -231,7 +266,11 @@ class TwinChat:
         return Reply(kind="profile", receipts=receipts, evidence=found.evidence, read=read, states_nothing=True)
 
     async def _write_until_stopped(self, exchange: _Exchange) -> Reply:
-        """Return the generator's reply. A stopped one keeps no words, because erasure could not trace their sources."""
+        """Have the answerer (the LLM, if there is one) write the reply, unless `stop` is called first.
+
+        A stopped reply keeps none of its partial text. Its sources are not known yet, so the text could not be erased
+        together with them.
+        """
         writing = asyncio.create_task(self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink))
         stopping = asyncio.create_task(self._stops[exchange.message.id].wait())
         try:
@@ -246,7 +285,7 @@ class TwinChat:
         return writing.result()
 
     async def _run_button_tool(self, exchange: _Exchange) -> None:
-        """If a button sent the message, run the tool that it names and say the result."""
+        """If a button on the page sent the message, run the tool that it names and add the result to the answer."""
         if call := exchange.message.event.tool:
             tool = parse_call(call.name, call.arguments)
             result = await exchange.toolbox.answer(tool, self._build_request(exchange))
@@ -254,7 +293,11 @@ class TwinChat:
             exchange.report("result", result)
 
     async def _run_command(self, exchange: _Exchange, command: Command) -> None:
-        """Plan the events of a command such as "forget", say what they do, and answer any question beside it."""
+        """Work out the effect of a chat command such as "forget my address", and describe it in the answer.
+
+        The command's events are put in `exchange.events`, and are not stored yet. If the message also asks a question,
+        that is answered as though the command had taken effect.
+        """
         message = exchange.message
         await self._announce(message.event, "Carrying out your request")
         fresh = await self._load_fresh(message)
@@ -277,7 +320,7 @@ class TwinChat:
         exchange.events = result.events
         exchange.report("command", result.answer)
 
-        # Nothing is committed yet, so the rest of the answer reads a preview.
+        # The events are not stored yet, so the rest of the answer uses a copy of the state with them applied.
         exchange.fold, previewed = preview_events(exchange.fold, message, result.events)
         exchange.recorded = _refresh_recorded(exchange.recorded, message, exchange.fold)
         if command.question and not exchange.answer.text:
@@ -285,19 +328,29 @@ class TwinChat:
             await self._answer_after_command(exchange, command, fresh)
 
     async def _answer_after_command(self, exchange: _Exchange, command: Command, fresh: Sequence[Memory]) -> None:
-        """Answer a question that came with a command, from what the command left and without the earlier turns."""
+        """Answer the question in a message that also gave a command, as in "Forget my diet. What should I cook?".
+
+        The answer uses the twin's state after the command. The LLM sees no earlier turns of the chat and, unless the
+        command was about a task, gets no tools, since both could bring back what is being forgotten.
+        """
         search = replace(exchange.search, text=command.question)
         found = await self._retrieve(search, fresh)
         request = build_request(search, found, exchange.fold, self._dependencies.clock.now())
 
-        tools = exchange.toolbox if command.action in TASK_ACTIONS else None  # They would find what is to be forgotten.
+        tools = exchange.toolbox if command.action in TASK_ACTIONS else None
         reply = await self._dependencies.answerer.answer(replace(request, history=(), tools=tools), exchange.sink)
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
-        """Ask about a known fact as the owner, and report whether it was retrieved and used. Nothing is stored.
+        """Run a self-test: ask about a known fact as the twin's person, and report if it was retrieved and used.
 
-        Search results do not count as an answer. Raises LlmUnavailable if the LLM gave none.
+        A reply that only quotes search results does not count as an answer. Nothing is stored.
+
+        Args:
+            fold: The twin's current state, computed from its events.
+
+        Raises:
+            LlmUnavailable: The LLM gave no answer. It is an `LlmOverBudget` if the budget is spent.
         """
         search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=True)
         found = await self._retrieve(search, ())
@@ -324,7 +377,11 @@ class TwinChat:
         )
 
     async def plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
-        """Build the search for a message. A guest's is confined to the projects that they share with the owner."""
+        """Build the request with which the twin's memory is searched for a chat message.
+
+        For a sender other than the twin's own person, it is limited to the projects that the two have in common. It
+        also carries what the previous answer cited, for follow-up questions.
+        """
         sent = message.event
         projects = None
         if sent.sender != self._principal.uid:
@@ -336,17 +393,20 @@ class TwinChat:
         return replace(search, cited=await self._retrieval.load_citations(search))
 
     async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
-        """Return the earlier messages that Mem0 does not have yet, and so cannot find by their meaning."""
+        """Return the chat messages before this one that the vector store has yet to index, so a search would miss."""
         await self._memory.load_backlog()
         return self._build_memories(self._memory.unprojected, before=message.version)
 
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
-        """Build the memories of the messages before a journal version, and of what forgetting left of them."""
+        """Convert the chat messages among `events` to `Memory` objects, as the vector store would return them.
+
+        What remains of a partly forgotten message is included. Events at or after the stream position `before` are not.
+        """
         earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_for_mem0(self._principal.uid, earlier)]
 
     async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        """Search the stores, and add those of the latest `fresh` memories that the sender may see."""
+        """Search the twin's memory, and add the latest `fresh` (not yet indexed) messages that the sender may see."""
         stopwatch = Stopwatch()
         found = await self._retrieval.gather(search)
         log.info("the stores were searched", extra={"search_ms": round(1000 * stopwatch.stop(), 1)})
@@ -355,10 +415,10 @@ class TwinChat:
         return found
 
     def _build_toolbox(self, sent: MessageSent, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
-        """Build the tools for one message. They search with the rights of its sender."""
+        """Build the tools that the LLM may call while answering one message. They find only what its sender may see."""
 
         async def search_again(tool: SearchMemory) -> AnswerRequest:
-            """Run another search with the sender's rights, and return the results as a new request."""
+            """Run a search that the LLM asked for, with the sender's access rights, and return the results."""
             period = DateRange(*tool.period) if tool.period else None
             new_search = replace(
                 search,
@@ -372,11 +432,11 @@ class TwinChat:
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 
         async def search_decisions(query: str, as_of: datetime | None) -> list[FoundDecision]:
-            """Search the plans of the sender's projects, as they are or were at a time. Best match first."""
+            """Search the decisions of the sender's projects, as they stand now or stood at `as_of`, best first."""
             return await self._retrieval.search_decisions(search, query, as_of)
 
         async def find_chats(name: str) -> AnswerRequest:
-            """Return a request with excerpts of the owner's chats with somebody, and their extent as its results."""
+            """Return an `AnswerRequest` with excerpts and message counts of the owner's chats with the named person."""
             written, excerpts = await self._retrieval.find_chats(name)
             request = build_request(search, excerpts, self._memory.fold, self._dependencies.clock.now())
             return request.add_results(*count_messages(written, request))
@@ -384,21 +444,28 @@ class TwinChat:
         return Toolbox(self._dependencies, search_again, search_decisions, find_chats, partial(self._announce, sent))
 
     def _build_sink(self, sent: MessageSent) -> TextSink:
-        """Return a function that publishes pieces of an answer on the message's channel."""
+        """Return a callback that streams pieces of the reply to a message, if the twin's own person sent that."""
         return lambda text: self._publish(sent, ChatToken(text=text))
 
     async def _announce(self, sent: MessageSent, step: str) -> None:
-        """Tell the owner which step has begun."""
+        """Stream a progress label, such as "Thinking", while a message of the twin's own person is being answered."""
         await self._publish(sent, ChatToken(step=step))
 
     async def _publish(self, sent: MessageSent, token: ChatToken) -> None:
-        """Send a token to the owner. A guest does not learn where the twin looks, or read words that are not rated."""
+        """Stream a piece of the reply or a progress label, but only if the twin's own person sent the message.
+
+        Anybody else gets just the finished answer. A stream would show them what the twin searches, and text that has
+        yet to pass the privacy check.
+        """
         if sent.sender == self._principal.uid:
             channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
             await self._dependencies.publish(channel, token.model_dump_json())
 
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
-        """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""
+        """Build the input for the LLM that answers: the message, the evidence that its sender may see, and the tools.
+
+        Only for the twin's own person does it also allow commands, such as "forget that" and "undo".
+        """
         request = build_request(exchange.search, exchange.found, exchange.fold, self._dependencies.clock.now())
         request = replace(request, recorded=exchange.recorded, tools=exchange.toolbox, stopwatch=exchange.stopwatch)
         if not request.is_owner:
@@ -410,37 +477,54 @@ class TwinChat:
         return replace(request, command_text=exchange.message.event.own_words, can_undo=can_undo, record=record)
 
     async def _record_early(self, exchange: _Exchange) -> AnswerRequest:
-        """Record what the message states while its reply is written, and return the generator's input anew."""
+        """Update the profile from the message now, instead of after the reply, and return the updated request.
+
+        The answerer without an LLM calls this, as `AnswerRequest.record`, because its reply depends on what was
+        recorded.
+        """
         exchange.recorded = await self._memory.record_message(exchange.message)
         return self._build_request(exchange)
 
 
 def _find_foreign_words(exchange: _Exchange, reply: Reply) -> str:
-    """Return words in the language of the conversation, or nothing if the receipts need no translation."""
+    """Return a sample of the conversation's language if that may not be English, and otherwise "".
+
+    The notices that code adds to an answer are in English. The LLM uses the sample to translate them.
+    """
     picked = find_picked(exchange.found.turns, exchange.message)
-    if picked and picked.command.action != "choose":  # A number shows no language, but the list's translation does.
+    # A reply such as "2" shows no language, so use the previous answer, which offered the numbered list.
+    if picked and picked.command.action != "choose":
         return exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text
     return exchange.message.event.content if reply.is_foreign else ""
 
 
 def _report_unread(exchange: _Exchange) -> None:
-    """Say if a message was recorded only in part, and plan the event by which the owner is asked for their limits."""
+    """Handle a message that was not fully understood, and so may state a limit that the profile now lacks.
+
+    If a part of it was recorded, the answer warns that the rest was not. An event is also added that makes Parley ask
+    the person to confirm their limits, unless an earlier message has caused one.
+    """
     if exchange.recorded.entries:
         exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
-    if not exchange.fold.state.unread.covers_messages:  # One such event stands for all messages.
+    if not exchange.fold.state.unread.covers_messages:
         exchange.events = [*exchange.events, build_unread_event(exchange.message)]
 
 
 def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) -> bool:
-    """Return whether a turn belongs to the conversation before a message.
+    """Return whether a chat turn belongs in the history that is shown with `message`.
 
-    Messages are answered in order, so every answer belongs to an earlier message.
+    A turn of the sender does if it was sent earlier. An answer of the twin always does, even if it was stored later:
+    messages are answered in order, so it answers an earlier one.
     """
     return turn.event.role == "twin" or turn.version < message.version
 
 
 def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
-    """Say what was recorded from the message, or that a statement changed nothing."""
+    """Build the notice that tells the person what their twin has learned from their message.
+
+    It also says if the message still waits to be read, was read only in part, or replaces an earlier version. If the
+    message `is_statement` and nothing came of it, the notice says that nothing was recorded.
+    """
     recorded = exchange.recorded
     sentences = list(describe_changes(recorded, exchange.fold))
     links: list[PageLink] = []
@@ -468,7 +552,11 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
 
 
 def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
-    """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
+    """Return the profile changes of a message that are still in effect after the command in that same message.
+
+    In "I am ill, keep that secret", the command may replace the new entry with a restricted copy, and the copy is then
+    reported. `fold` is the twin's state with the command applied.
+    """
     ids = {entry.id for entry in recorded.entries}
     ids |= {str(derive_event_id(message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
@@ -482,9 +570,10 @@ def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent]
 
 
 def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
-    """Turn a generator's reply into an answer that also names the sources that were read or unavailable.
+    """Convert the LLM's `Reply` to the `Answer` that is stored, adding which sources were read or unavailable.
 
-    A generator sees the session's earlier answers, so whatever was read for those counts as read for this one.
+    The sources of the session's earlier answers count as read too, because the LLM saw those answers and may repeat
+    them. Erasing a source can then find every answer that may contain it.
     """
     read = list(reply.read)
     quoted_rooms = dict(reply.quoted_rooms)
@@ -508,7 +597,10 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
 
 
 def _join_answers(first: Answer, second: Answer) -> Answer:
-    """Merge two parts of an answer, of which at most one has text. The result has the kind of the first."""
+    """Merge two parts of a chat answer, with the notices, evidence and links of both, and the `kind` of the first.
+
+    At most one of the parts may have `text`.
+    """
     return Answer(
         text=first.text or second.text,
         receipts=first.receipts + second.receipts,
