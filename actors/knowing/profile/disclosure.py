@@ -1,9 +1,16 @@
-"""What a twin may use in one project or room, and taking back what it may no longer use.
+"""The privacy rules of a twin: who may hear what about its person, and what to withdraw when that changes.
 
-The policy gives the profile that votes, and `DisclosurePolicy.find_audience` alone decides who may hear an entry.
+A profile consists of *entries*, each one thing that the person has stated. An entry has an *audience*: `group` (the
+project's people), `mediator` (only a debate's mediator, in confidence) or `self` (nobody else). Its *source*, such as
+an upload or the chat, must also be *released* to a project before the twin speaks from it there.
+`DisclosurePolicy.find_audience` combines these, and is the only place that decides who may hear an entry.
 
-Withdrawals follow from comparing the policy with what rooms were told, so they cover every way of forgetting or
-restricting, and a crash only delays them. An entry that a newer statement has merely replaced is not taken back.
+`Twin` gets a policy for each request from `ProfileEditor.load_policy`, and passes it to
+`actors/representing/speaking.py` and `actors/representing/judging/judge.py`. Read those next.
+
+The last three functions serve `TwinMemory.withdraw_restricted` in `actors/knowing/twin_memory.py`. They compare what
+rooms were told with what is allowed now. So they cover every way of forgetting or restricting, and a crash only delays
+a withdrawal. An entry that a newer statement has merely replaced is not withdrawn.
 """
 
 from collections import defaultdict
@@ -54,22 +61,29 @@ class DisclosureOut(Value):
 
 
 class DisclosurePolicy:
-    """One person's disclosure rules in one project, as of the fold's current position.
+    """Decides which of a person's profile entries their twin may use in one project or room, and who may hear each.
+
+    Build a new policy for each request, since it caches what it computes.
 
     Args:
-        fold: The person's journal.
+        fold: The twin's state, computed from the person's events.
         project: The project's ID.
-        is_guest: The person is no member of the project, and only votes until they choose a mode.
-        default_mode: The mode that counts as chosen by a member who has not chosen one. Without it, their twin only
-            votes until they do, or release a source here. Only choosing a mode releases all that they told it.
-        releases_all: Every source is released unless its person took it back, and not only what they told the twin.
+        is_guest: The person is not a member of the project. Their twin only votes until they choose a mode.
+        default_mode: The mode (only vote, speak, or also agree for the person) to assume for a member who has not
+            chosen one. Without it, their twin only votes until they choose, or release a source to this project. What
+            they told the twin directly is released by having a mode, and not by releasing a file.
+        releases_all: Treat every source, files included, as released unless the person has refused that.
         question: The question of the room in which the twin takes part, if any.
-        occasions: What an LLM has judged about that question and the person's occasions.
+        occasions: For each occasion to which an entry is limited, such as "lunch", whether an LLM found that the
+            question is about it.
 
     Attributes:
-        whole: The profile with its unused entries.
-        posts: The person's relevant paragraphs in the project. A twin sets them only for work that reads them.
-        conversation: The same for what others have written to the project about the room's question.
+        mode: The mode that applies in this project.
+        whole: The person's whole profile, including the entries that they marked "do not use".
+        position: How far the person's event stream had been read when the policy was built.
+        may_repeat_posts: The twin may quote the person's posts to the project: it may speak, and no guest can read.
+        posts: Relevant paragraphs that the person has posted to the project. Empty until the twin fills it.
+        conversation: Other members' messages about the room's question. Empty until the twin fills it.
     """
 
     def __init__(
@@ -86,7 +100,7 @@ class DisclosurePolicy:
         self._fold = fold
         self._sources = fold.state.sources
         self._releases_all = releases_all
-        self._released: dict[str | None, bool] = {}  # by file, or by the ID of an entry with its own choice
+        self._released: dict[str | None, bool] = {}  # a cache for `is_released`, by file or entry ID
         self._held = frozenset(fold.state.consolidation.held)
         self._question = question
         self._occasions = occasions or {}
@@ -108,14 +122,17 @@ class DisclosurePolicy:
 
     @property
     def unused(self) -> tuple[ProfileEntry, ...]:
-        """The entries that count in no room."""
+        """The profile entries that the person has marked "do not use", which therefore affect no group decision."""
         return _find_unused(self.whole)
 
     @cached_property
     def profile(self) -> Profile:
-        """The profile for verdicts: what applies here, without unused entries or secret choices.
+        """The part of the person's profile by which the twin judges options in this project or room.
 
-        Each entry has the audience that it has here. That may be any, so no words may be written from the profile.
+        It omits entries marked "do not use", entries for other projects or occasions, secret votes, and the room's own
+        bookings. Each entry's `audience` is set to the one that it has here.
+
+        It still includes private entries, so never write text for other people from it. Use `list_entries` for that.
         """
         profile = self.whole
         state = self._fold.state
@@ -138,22 +155,27 @@ class DisclosurePolicy:
 
     @property
     def style(self) -> str:
-        """How the person writes, for a prompt. It has none of their words, and may be empty."""
+        """A description of the person's writing style, for a prompt. It quotes none of their text, and may be empty."""
         return build_style_prompt(self.whole, self._fold.writing.measure())
 
     def select(self, profile: Profile) -> Profile:
-        """Return a profile with the entries that apply to this project and question."""
+        """Return `profile` with the entries that apply to this project and, in a room, to its question."""
         if self._question is None:
             return select_for_project(profile, self.project, self._fold.state.read_at)
         return select_for_question(profile, self._question, self._occasions)
 
     def find_audience(self, entry: ProfileEntry) -> Audience:
-        """Return who may hear an entry here. All that a twin says to anybody but its person goes by this.
+        """Return who may hear a profile entry in this project or room: "group", "mediator" or only "self".
 
-        - What was posted to a project or shared with it is said only there, and not before guests. Its hard limits
-          reach any mediator. What was said in a room but not to the project reaches only that project's.
-        - Any other entry has its own audience where its source is released.
-        - Elsewhere, only the mediator may hear it. A fact or an offer has no bare form, so nobody does.
+        The result is never wider than the entry's own `audience`. The first rule that fits decides:
+
+        - An entry from a private source that the person has released to this project keeps its audience.
+        - So does one from a post or file given to this project, unless guests can read the room.
+        - Nobody hears a comment that was meant for one room or its mediator, outside that room's project.
+        - Nobody hears an entry from any other post or shared file, unless it is a hard limit.
+        - All that remains reaches at most the mediator. So "No meetings on Fridays" from an unreleased diary can shape
+          a proposal, but is not said aloud. A `group` entry that is a personal fact, a relationship, knowledge or an
+          offer reaches nobody, because it cannot be worded without its details.
         """
         if self.is_released(entry):
             return entry.audience
@@ -168,7 +190,10 @@ class DisclosurePolicy:
         return "self" if isinstance(entry.value, PersonalFact | Relationship | Knowledge | Offer) else "mediator"
 
     def is_released(self, entry: ProfileEntry) -> bool:
-        """Return whether a private source that holds an entry is released here."""
+        """Return whether the person lets their twin speak here from the entry's private source, such as an upload.
+
+        It is False for an entry from a post, whose source is not private: see `find_audience`.
+        """
         if entry.is_from_post:
             return False
 
@@ -179,13 +204,19 @@ class DisclosurePolicy:
         return self._released[key]
 
     def is_source_released(self, source: str) -> bool:
-        """Return whether what a source has yet to bring will be released here."""
+        """Return whether the twin may speak here from a source, such as an upload, that has no profile entries yet."""
         return self._allows(self._sources.choices.get(source, {}), is_told=source == TOLD)
 
     def _allows(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
-        """Return whether a person's `choices`, by project, release something here.
+        """Return whether a source, such as an upload, is released: the twin may speak from it in this project.
 
-        What `is_told` is released with their mode, unless they took it back. A guest releases the rest room by room.
+        Without a choice for this project, a source is not released, with two exceptions: `releases_all` is set, or the
+        source `is_told` and the person has a mode for this project. A guest's release of a file holds only in the rooms
+        that it names.
+
+        Args:
+            choices: The person's decision to release the source or not, by project ID.
+            is_told: The source is what the person told the twin directly, and not a file.
         """
         choice = choices.get(self.project)
         if choice is None:
@@ -195,38 +226,52 @@ class DisclosurePolicy:
         return choice.is_released and self._question is not None and self._question.room in choice.rooms
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
-        """Return whether the person has chosen that an entry's private source is not for this project."""
+        """Return whether the person has forbidden their twin to speak in this project from an entry's source.
+
+        It is False if they have made no choice, or have shared that entry or its `file` with the project anyway.
+        """
         choice = self._sources.find_choices(entry_id, file).get(self.project)
         is_shared = self._fold.state.projects.get(entry_id) == self.project
         is_shared_again = self.project in self._sources.shared_files.get(file or "", ())
         return choice is not None and not (choice.is_released or is_shared or is_shared_again)
 
     def _is_given_to_project(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry comes from a post or a shared file. An imported post is for no project here."""
+        """Return whether a profile entry comes from a post to any project, or from a file shared with one.
+
+        A post that was imported from another server counts too, although it belongs to no project on this one.
+        """
         return entry.is_from_post or bool(self._list_projects(entry))
 
     def _list_projects(self, entry: ProfileEntry) -> set[str]:
-        """Return the projects to which the words behind an entry were posted, or with which they were shared."""
+        """Return the IDs of the projects to which the text behind a profile entry was posted or shared as a file."""
         projects = set(self._sources.shared_files.get(entry.file or "", ()))
         first = entry.edited_from.project if entry.edited_from else self._fold.state.projects.get(entry.id)
         return projects | {first} if first else projects
 
     def _narrow(self, entry: ProfileEntry) -> ProfileEntry:
-        """Return an entry with the audience that it has here."""
+        """Return the profile entry with its `audience` (who may hear it) narrowed to what applies in this project."""
         audience = self.find_audience(entry)
         return entry if audience == entry.audience else _make_copier(self.whole)(entry.id, audience)
 
     def list_entries(self, audience: Audience) -> list[ProfileEntry]:
-        """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
+        """Return the valid profile entries whose audience here is exactly `audience`, oldest first.
 
-        Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text. One that may be outdated
-        is left out. So is one that an LLM has imported, until it is consolidated, except an allergy or access need.
+        Show that audience only an entry's `wording`: its `quote` and `reason` are the person's raw text. The person's
+        mode is ignored, so the caller must check that the twin may speak at all.
+
+        Two kinds are left out. One is an entry so old that it may no longer be true. The other is a newly imported
+        entry that has yet to be compared with the rest of the profile, unless it is an allergy or an access need.
         """
         ready = [entry for entry in self._standing if entry.is_vital or entry.id not in self._held]
         return self._select_heard(ready, audience)
 
     def _select_heard(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
-        """Return those of the entries that are for this audience, as it gets them, with each wording once."""
+        """Return the entries in `standing` that have this audience, each with the wording that the audience may get.
+
+        An entry whose source is not released gets a plain wording without reasons, and one from a post gets the post's
+        own words. Entries so old that they may no longer be true are dropped. Of several with the same wording, the
+        newest is kept.
+        """
         heard = [entry for entry in standing if entry.audience == audience and entry.doubt != "age"]
         entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
@@ -234,9 +279,11 @@ class DisclosurePolicy:
         return list(filter(None, map(self._quote_post, distinct))) if audience == "group" else distinct
 
     def _quote_post(self, entry: ProfileEntry) -> ProfileEntry | None:
-        """Return an entry in the words that were typed, if it is from a post: others wrote what its LLM read beside it.
+        """If an entry comes from a post to the project, return it with the person's typed words as its wording.
 
-        If those words are withheld, only a hard limit is left, bare.
+        The LLM's wording is not used, because the LLM also read other people's messages, which could have steered it.
+        If the typed words include a withheld sentence, a hard limit gets a plain wording from code, and anything else
+        gives None. An entry that is not from such a post is returned unchanged.
         """
         if entry.source_file != CONVERSATION:
             return entry
@@ -245,24 +292,33 @@ class DisclosurePolicy:
         return self._make_bare(entry) if entry.value.is_hard else None
 
     def quote_entry(self, entry: ProfileEntry) -> Source:
-        """Return an entry of `list_entries` as others get it: its wording, and the day on which it was stated."""
+        """Reduce a profile entry from `list_entries` to the parts that others may get: ID, wording and date."""
         return Source(id=entry.id, text=entry.wording, said_on=find_day(entry, self.whole.timezone))
 
     def list_sayable(self) -> list[ProfileEntry]:
-        """Return the entries whose wordings the twin may tell the project's people without asking its person."""
+        """Return the profile entries that the twin may tell the project's people. Empty if it may only vote."""
         return self.list_entries("group") if self.mode != "only_vote" else []
 
     def drop_said(self, entries: Sequence[ProfileEntry], messages: Sequence[Message]) -> list[ProfileEntry]:
-        """Return the entries, except those that the twin has learned from these very messages of its person."""
+        """Return `entries` without those that the twin learned from its person's own messages among `messages`.
+
+        The room has read those messages, so the twin need not repeat them.
+        """
         posts = {derive_post_id(self.whole.person, message.id) for message in messages if not message.by_twin}
         return [entry for entry in entries if self._fold.state.posts.get(entry.id) not in posts]
 
     def awaits_release(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry of `profile` goes to the mediator only because its source is not released here."""
+        """Return whether an entry of `profile` is kept from the group only for lack of permission for its source.
+
+        Until the person releases that source, such as an upload, to this project, only the mediator may hear it.
+        """
         return entry.audience == "mediator" and self.whole.by_id[entry.id].audience == "group"
 
     def _make_bare(self, entry: ProfileEntry) -> ProfileEntry:
-        """Return an entry in code's wording, without its reason or the words of its condition."""
+        """Return the entry with a plain wording that code generates from its typed value, fit for the mediator.
+
+        That wording omits the person's reason, and replaces the text of a condition with "a condition is met".
+        """
         value = entry.value
         if isinstance(value, Leaning) and value.condition:
             value = value.replace(condition="a condition is met")
@@ -271,22 +327,28 @@ class DisclosurePolicy:
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
-        """The entries that still hold here, of any audience."""
+        """The entries of `profile` that are still true, including the private ones, oldest first."""
         return list_standing(self.profile)
 
     @cached_property
     def withheld(self) -> frozenset[str]:
-        """The fingerprints of the sentences that are outdated or were taken back. No post with one is repeated."""
+        """Hashes of the person's sentences that the twin must not quote, such as forgotten or private ones.
+
+        Outdated ones and those marked "do not use" count too. A post's paragraph with such a sentence is not repeated.
+        """
         entries = self._fold.profile.entries
         private = [entry for entry in entries if entry.private and (entry.span or entry.audience != "group")]
         outdated = list_outdated(self.profile)
         return self._fold.state.forgotten_sentences | fingerprint_statements([*private, *self.unused, *outdated])
 
     def build_overview(self) -> DisclosureOut:
-        """Return the mode and each audience's wordings, for the person alone."""
+        """Return the person's privacy overview for this project: whether the twin may speak, and who may hear what.
+
+        It lists private entries too, so show it to nobody else.
+        """
 
         def list_wordings(audience: Audience) -> tuple[Source, ...]:
-            """List the ID and wording of each entry that has exactly this audience, also if it is still held."""
+            """List the ID and sentence of each profile entry meant for `audience`, also if it is newly imported."""
             entries = self._select_heard(self._standing, audience)
             return tuple(Source(id=entry.id, text=entry.wording) for entry in entries)
 
@@ -302,12 +364,15 @@ class DisclosurePolicy:
 
 @cache_per_profile
 def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
-    """Return the entries that the person switched off with "do not use this", and earlier statements of the same."""
+    """Return the profile entries that the person marked "do not use", and earlier entries that claim the same.
+
+    If they switch off "I am vegan", an older "I am vegan" from another file is off too. A later one is not.
+    """
     entries = profile.entries
     since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
 
     def was_switched_off_later(entry: ProfileEntry) -> bool:
-        """Whether the person switched off the same claim after they had stated this entry."""
+        """Return whether the person marked the same claim "do not use" after they had stated this entry."""
         return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
 
     return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
@@ -315,21 +380,27 @@ def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
 
 @cache_per_profile
 def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
-    """Return a function that copies the entry with an ID for another audience, and makes each copy only once.
+    """Return a memoised function that copies the profile entry with a given ID, changing only its audience.
 
-    An unreleased source needs thousands at each step of a room. Each step decides anew which audience an entry has.
+    A large unreleased source needs thousands of such copies at every step of a room. Only the copies are cached, and
+    each step still decides anew which audience an entry has.
     """
     entries = profile.by_id
 
     @cache
     def copy_entry(id: str, audience: Audience) -> ProfileEntry:
+        """Return a copy of the profile entry with this ID that has the given audience."""
         return entries[id].replace(audience=audience)
 
     return copy_entry
 
 
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
-    """Return the fingerprints of the sentences that are forgotten, confided, out of use, or no longer shared."""
+    """Return hashes of the sentences that the person has taken back, so that posts with them can be withdrawn.
+
+    These are the sentences that they had the twin forget, asked to keep secret or marked "do not use", and those shared
+    with a project that they have since made private or called no longer true.
+    """
     policy = DisclosurePolicy(fold, "")
     state = fold.state
     confided = [entry for entry in policy.whole.entries if entry.confidential]
@@ -342,9 +413,18 @@ def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
 def find_restricted(
     fold: ProfileFold, project: str, posts: Mapping[str, str], withheld: frozenset[str]
 ) -> DisclosureWithdrawn:
-    """Find the entries and posts that went further in a project's rooms than is now allowed, and their new reach.
+    """Find the profile entries and posts that the twin has used in a project's rooms more widely than is now allowed.
 
-    `posts` are texts by ID, which are checked for sentences whose fingerprints are `withheld`.
+    For example, the twin quoted "I am pregnant" in a room, and the person has since made that secret.
+
+    Args:
+        fold: The twin's state, which tracks what rooms were told.
+        posts: The texts of the person's posts that the twin has used, by ID.
+        withheld: The result of `fingerprint_restricted`. A post with one of these sentences is withdrawn.
+
+    Returns:
+        An event, not yet stored, whose `allowed` maps each such ID to how far it may still go: to the mediator's
+        confidential note, or to nobody. It is empty if nothing has to be withdrawn.
     """
     policy = DisclosurePolicy(fold, project)
     forgotten = fold.state.forgotten
@@ -352,20 +432,28 @@ def find_restricted(
     unused = {entry.id for entry in policy.unused}
 
     def find_allowed(id: str, told: Told) -> Reach:
-        """Return how far an entry or a post may go now, apart from the person's mode."""
+        """Return who may get a profile entry or post now: the whole room, only the mediator, or nobody.
+
+        This goes by the entry's own audience, and by whether it was forgotten or restricted. `told` records how it was
+        used before. The person's permissions for the project and for the source are checked separately.
+        """
         if id in forgotten or id in unused or told.post in forgotten or told.post in fold.state.hidden_posts:
             return Reach.NOBODY
         if id in entries:
             is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording
             return Reach.NOBODY if is_made_bare else _BY_AUDIENCE[entries[id].audience]
-        sentences = posts.get(id, told.quote)  # of a post, or of an entry whose file has been read again
+        # What remains is a post, or an entry that no longer exists because its file was read again.
+        sentences = posts.get(id, told.quote)
         return Reach.NOBODY if sentences and remove_withheld(sentences, withheld) != sentences else told.reach
 
     def find_released(id: str, told: Told) -> Reach:
-        """Return how far the release of its source lets an entry go now."""
+        """Return how far an entry may go, judging only by the permission to use its source, such as an upload.
+
+        That is the mediator (`NOTE`) if the person has revoked it, and otherwise the whole room (`POSTED`).
+        """
         return Reach.NOTE if not told.post and policy.is_taken_back(id, told.file) else Reach.POSTED
 
-    # Only a choice restricts, and no default. Otherwise an upgrade would rewrite the records of earlier rooms.
+    # Only a mode that the person chose causes withdrawals. If the default did, a new default would rewrite old rooms.
     by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]
     unchecked = fold.state.told.list_unchecked(project)
     allowed = {id: min(by_mode, find_released(id, told), find_allowed(id, told)) for id, told in unchecked.items()}
@@ -376,8 +464,16 @@ def find_restricted(
 def plan_withdrawals(
     person: str, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent]
 ) -> dict[str, Withdrawal]:
-    """Return, by room ID, the withdrawal of the `lost` entries and posts that the earlier `disclosures` put there."""
-    held: dict[str, dict[str, Reach]] = defaultdict(dict)  # by source and room
+    """Work out from which rooms a person's newly restricted profile entries and posts must be withdrawn.
+
+    Args:
+        lost: The result of `find_restricted`: how far each restricted entry or post may still go.
+        disclosures: The twin's earlier events that record using or withdrawing those, oldest first.
+
+    Returns:
+        By room ID, a withdrawal of the entries and posts that went further in that room than is now allowed.
+    """
+    held: dict[str, dict[str, Reach]] = defaultdict(dict)  # how far each went, by its ID and then by room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
         if isinstance(event, Disclosed) and event.record.project == lost.project:
             for id, reach in event.record.reaches.items():

@@ -1,6 +1,13 @@
-"""Judge a draft for one person: gather the evidence, ask the matcher, and check the facts.
+"""How a twin judges options for its person. Debates, polls, recommendations and conflict checks all use `Judge`.
 
-Debates, polls, recommendations and conflicts all get their verdicts here.
+    gather the evidence -> the matcher rates each option's text -> code checks its facts -> one verdict for each
+
+The *matcher* is `LlmMatcher` in `actors/representing/judging/llm.py`, whose prompt is `JUDGE_PROMPT` in
+`actors/representing/judging/prompts.py`. Without an LLM, it is `offline/matching/matcher.py`. Beside this file,
+`facts.py` compares times, costs, dishes and tasks with the person's hard limits, and `verdict.py` merges both results,
+so that no LLM can overrule a veto that code has found.
+
+`Twin.judge` in `actors/twin.py` is the main caller. The input and output types are in `parley/rooms/verdicts.py`.
 """
 
 from collections.abc import Sequence, Set
@@ -32,13 +39,18 @@ from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 
-_BRIEF_TOKENS = 3_500  # for entries. With 2,500, `evals first-prompt --check` loses deciding ones.
-_BRIEF_SEARCHES = 2  # for passages, beside the question
+# The sizes of a shortened ("brief") request: see `Judge.build_request`.
+_BRIEF_TOKENS = 3_500  # of profile entries. With 2,500, `evals first-prompt --check` loses some that decide a verdict.
+_BRIEF_SEARCHES = 2  # searches of the person's own texts, in addition to one for the question
 _BRIEF_PASSAGE_CHARS = 2_500
 
 
 def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
-    """Return the question for which entries and appointments are selected: its lists hold the draft's options."""
+    """Return the question with the draft's options as its lists, unless it already lists them all.
+
+    The profile entries and appointments that apply are selected by a question's options. A debate's proposal is not
+    among those, so it has to be put there before the disclosure policy is loaded.
+    """
     if set(draft.options) <= set(question.options):
         return question
     lists = [OptionList(name="proposal", options=options) for options in batched(draft.options, MAX_OPTIONS)]
@@ -47,14 +59,16 @@ def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
 
 @dataclass(frozen=True)
 class Judge:
-    """Gives one person's verdicts.
+    """Gives one person's verdicts (ratings and vetoes) on options, from their profile, calendar and own texts.
 
     Attributes:
-        fold: Says which of the person's words are withdrawn.
-        load_namespace: Gives the person's memories. None means that the profile alone is used.
-        selector: Chooses the entries that an LLM is shown. None means all.
-        for_owner: The verdicts are for the person. An LlmError is then raised; otherwise only the facts are checked.
-        sure_to_settle: How sure a verdict must be, in percent, for the twin to agree in its person's place.
+        matcher: Rates the text of each option. It is an LLM, or word patterns if there is none.
+        fold: The twin's state. It says which of the person's words are withdrawn, and so must not be used.
+        load_namespace: Loads the search index of the person's messages and documents. With None, those are not used.
+        selector: Ranks profile entries, so that the most relevant fit in the prompt. With None, all are passed on.
+        for_owner: The verdicts are advice to the person, so an `LlmError` is raised. Otherwise they are for a room, and
+            after an `LlmError` only code checks the options' facts.
+        sure_to_settle: How sure the twin must be, in percent, to agree to a proposal on its person's behalf.
     """
 
     matcher: OptionMatcher
@@ -65,9 +79,16 @@ class Judge:
     sure_to_settle: int = Thresholds().settle
 
     async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Answer a room's draft, with a `policy` that was loaded for `frame_question`. The reasons are still in it.
+        """Return the twin's verdicts on a room's draft, with their private reasons, which the caller must remove.
 
-        The person's votes in the room are left out. So a later call repeats the earlier one, and the cache answers it.
+        For a debate's proposal, the response also says whether the twin would agree on its person's behalf, and which
+        profile entries against the proposal the mediator may read.
+
+        The person's own votes in this room are not used as evidence. So a vote does not change the prompt, and the LLM
+        cache can answer a repeated call.
+
+        Args:
+            policy: The disclosure policy, loaded for `frame_question(question, draft)`.
         """
         profile = _exclude_votes(policy.profile, question.room)
         response = await self._respond(await self.build_request(profile, question, draft, policy))
@@ -79,12 +100,19 @@ class Judge:
         return ResponseToDraft(check=check, struck=response.struck, entries=entries)
 
     async def check(self, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:
-        """Judge a draft outside a room, by a profile that was selected for `frame_question`."""
+        """Return verdicts on a draft's options for use outside a room, as in a recommendation or a conflict check.
+
+        `profile` must already be narrowed to the entries that apply to `frame_question(question, draft)`.
+        """
         response = await self._respond(await self.build_request(profile, question, draft))
         return response.check
 
     async def _respond(self, request: MatchRequest) -> ResponseToDraft:
-        """Ask the matcher, and settle each verdict."""
+        """Have the matcher (usually an LLM) rate the options and code check their facts, and merge the verdicts.
+
+        The "No" of a yes/no question is not sent to the matcher: its verdict is the opposite of that on "Yes". If an
+        option has unassigned tasks, the result also says how much work the person can take on.
+        """
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
         judged = [option for option in draft.options if option not in noes]
@@ -107,7 +135,14 @@ class Judge:
         return ResponseToDraft(check=check, struck=tuple(result.struck) if draft.may_strike else ())
 
     async def _match(self, request: MatchRequest) -> tuple[MatchResult, LlmFailure | None]:
-        """Return what the matcher reads, or why it failed. The open limits are then in doubt, except in a debate."""
+        """Run the matcher (usually an LLM), and return its result with None, or a fallback with the kind of failure.
+
+        In the fallback, each hard limit that only the matcher could have checked becomes a doubt, so that the person is
+        asked about it. For a debate's proposal the fallback is empty, and the debate handles the failure.
+
+        Raises:
+            LlmError: The matcher failed, and `for_owner` is set.
+        """
         if not (request.draft.options or request.draft.words):
             return MatchResult(), None
         try:
@@ -122,9 +157,14 @@ class Judge:
     async def build_request(
         self, profile: Profile, question: RoomQuestion, draft: DraftToJudge, policy: DisclosurePolicy | None = None
     ) -> MatchRequest:
-        """Gather the evidence on a draft: the person's passages and entries, and what the project has written.
+        """Gather the evidence for judging a draft: the person's profile entries and texts, and the project's notes.
 
-        A check is brief if the twin has picked a note, unless it may also agree in its person's place.
+        To save tokens, the request is shortened (`is_brief`) if the twin has already picked the relevant entries for
+        its note to the mediator, which `draft.heard` holds. It is never shortened for a twin that may agree on its
+        person's behalf.
+
+        Args:
+            policy: The disclosure policy in a room, or None outside one.
         """
         is_brief = bool(draft.heard and policy and policy.mode == "speak_for_me")
         unused = policy.unused if policy else ()
@@ -159,11 +199,15 @@ class Judge:
         return await self._select_evidence(request, read, {entry.id for entry in notable})
 
     async def _select_evidence(self, request: MatchRequest, read: Sequence[str], notable: Set[str]) -> MatchRequest:
-        """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
+        """Add to a request the most relevant profile entries that fit in a prompt, and the person's past choices.
 
-        All that the twin has cited in the room is among them, since the mediator may repeat it. In a brief check, the
-        note stands for what bears on the question, so the rest is what is nearest to the proposal. What is not
-        `notable`, such as a secret or a fresh import, is in no note, and stays.
+        Entries that the twin has cited in the room are always included, since the mediator may repeat them. A shortened
+        request (`is_brief`) relies on those for the question, and otherwise prefers entries near the proposal.
+
+        Args:
+            read: Texts to rank the entries by, in addition to the question: the proposal and the others' messages.
+            notable: The IDs of the entries that could have been in the twin's note to the mediator. Shortening drops
+                only these. Any other, such as a secret, never had the chance to be picked for the note.
         """
         if self.selector is None:
             return request
@@ -187,20 +231,31 @@ class Judge:
 
 
 def _spell_out(option: Option, question: RoomQuestion) -> Option:
-    """Return a poll's option as it is judged. The one that keeps the plan stands for the lines that it keeps."""
+    """Return a poll's option with the text that the judging LLM should read.
+
+    "Keep it as it is" says nothing by itself, so the lines of the project's plan that it would keep are appended to its
+    text. Any other option is returned unchanged.
+    """
     kept = question.briefing.quote_lines(question.project_context.ends) if option.keeps_plan else ()
     return option.replace(text="\n".join([option.text, *kept])) if kept else option
 
 
 def _exclude_votes(profile: Profile, room: str) -> Profile:
-    """Return the profile without the person's votes in a room. Their answers about limits stay."""
+    """Return the profile without the person's votes in this room.
+
+    Their answers to whether an option is possible despite a limit are kept.
+    """
     prefix = f"room/{room}#"
     kept = {id: vote for id, vote in profile.decisions.items() if vote.answer or not vote.subject.startswith(prefix)}
     return profile.replace(decisions=kept)
 
 
 def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) -> tuple[Source, ...]:
-    """Return the wordings of the entries behind a veto or a low rating that the mediator may read."""
+    """Return the profile entries behind the twin's vetoes and ratings below 2, worded for the mediator.
+
+    They tell the mediator what to revise. Entries that it may not hear are left out, and the result is empty if the
+    twin may only vote.
+    """
     cited: set[str] = set()
     for verdict in verdicts:
         if verdict.vetoes or verdict.is_against:
@@ -213,9 +268,13 @@ def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) 
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
-    """List the entries that a verdict needs although they are not current.
+    """List the profile entries that are no longer current, but that the judging LLM still needs to see.
 
-    One that was `cited` may since have been repeated, and one that `updates` a passage may only end a view.
+    Args:
+        cited: The IDs of the entries that the twin has cited in the room. One is listed if a later entry has replaced
+            it by merely saying the same again.
+        updates: The IDs of the entries that correct the retrieved texts. One is listed if it only ends an earlier view,
+            as "I am not vegan any more" does.
     """
     superseded = {entry.id for entry in profile.entries if entry.superseded_at}.intersection(cited)
     repeated = [entry for entry in list_standing(profile) if entry.id in superseded] if superseded else []
@@ -224,16 +283,20 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 
 
 def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
-    """Return as passages the person's posts that their twin has cited, unless the search has `found` them."""
+    """Return the person's project posts that their twin has cited in the room, as evidence for a verdict.
+
+    A post is skipped if one of the passages already `found` by the search contains it.
+    """
     cited = [post for post in policy.posts if post.id in question.cited]
     missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
     return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]
 
 
 def _list_project_notes(question: RoomQuestion) -> tuple[str, ...]:
-    """List what the matcher is told of the project: its title and background, then notes and decisions in turn.
+    """List the project's context for the prompt that judges options, most important first.
 
-    Without a briefing, the notes are those that the question was asked with.
+    The title, description and budgets come first, and then notes and decisions alternate. The notes are the current
+    ones in `question.briefing`, or else those stored with the question when it was asked.
     """
     briefing = question.briefing
     notes = briefing.notes or question.context[::-1]
