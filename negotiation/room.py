@@ -1,8 +1,14 @@
-"""A room: one group decision. `Room` counts what `negotiation/rooms.py` has stored, and reads from top to bottom.
+"""`Room`: runs one group decision, by processing the input that `negotiation/rooms.py` has stored.
 
-    run -> its turn, if a pass is due -> a round for all new input -> the debate or the poll decides it -> summary
+    run -> wait in the server's queue, if needed -> a round: debate or poll, then count -> store the result
 
-Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
+A *round* handles all input since the previous one, and ends with a result. The room stays open, with further rounds,
+until one closes it. The methods follow in the order of the calls. Twins' answers are stored in the *journal* (the event
+log) as they arrive, so a restarted room resumes from there.
+
+`RoomHost` in `negotiation/room_actor.py` calls `Room.run`. The room's dependencies are chosen in
+`serving/workers/hosts.py` for a server, and in `scenarios/library/host.py` for the library. Next, read
+`negotiation/debate/rounds.py` or `negotiation/poll/rounds.py`, and then `negotiation/closing.py`.
 """
 
 import asyncio
@@ -37,30 +43,32 @@ from parley.rooms.results import Result
 
 
 def form_group_chat(people: Sequence[str]) -> ChatTeam:
-    """Return an AutoGen team for these people's twins. This is the `Chat` of a server."""
+    """Return an AutoGen group chat that passes messages between these people's twins. It is a room's default `chat`."""
     from negotiation.twins.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 
     return GroupChat(people)
 
 
 class Room:
-    """One group decision.
+    """Runs one group decision: it asks the participants' twins, holds the debate or poll, and stores the result.
 
     Args:
-        config: The frozen configuration.
-        participants: The twins by person ID. People who have left the project are missing.
+        config: The configuration with which the room was opened.
+        participants: The twins (`actors/twin.py`) by person ID. People who have lost access to the room are missing.
         journal: The room's event stream.
-        chat: Orders the turns of the twins that speak. By default, an AutoGen team does.
-        mediator: Leads a debate. A poll needs none.
-        parser: Reads the facts of options that are added later.
-        learner: Lets twins learn that their people agreed to what a debate adopts.
-        project: Supplies the project's current context and its earlier rooms.
-        load_twins: Takes person IDs, and supplies the `participants` anew for each round.
-        load_zones: Tells the mediator whose clock it is when a member abroad names an hour.
-        activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
-        is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
-        find_wake: Tells when the server last started or woke, after which people get time to answer.
-        queue: Says when a pass may start. Without one, it starts at once.
+        chat: Builds the group chat that gives twins their turns. By default, `negotiation/twins/group_chat.py`.
+        mediator: Writes a debate's proposals: `LlmMediator` in `negotiation/debate/mediator_llm.py`. A poll needs none.
+        parser: Extracts the facts, such as times and costs, of the options that twins add to a poll.
+        project: Supplies the project's current budgets, notes and decisions.
+        learner: Builds the events that tell twins which adopted proposal their people agreed to.
+        load_twins: Takes person IDs, and returns their twins. If given, it replaces `participants` in each round.
+        load_zones: Returns people's time zones, so that the mediator can interpret "at 9" from a member abroad.
+        activate_twin: Loads a twin before its first call, so that loading does not use up its time to answer.
+        is_llm_available: Tells whether the LLM works again, before a round that failed in an outage is repeated. With
+            None, rounds have no time limit for the LLM.
+        find_wake: Returns when the server last started or woke from sleep. Deadlines are extended after that, so that
+            people have time to answer.
+        queue: Limits how many debates the server works on at once. Without one, the room never waits.
     """
 
     def __init__(
@@ -97,14 +105,15 @@ class Room:
         self._queue = queue
 
     async def run(self) -> Result:
-        """Resume the room from its journal, count what is new, and return its latest result. It may still be open.
+        """Load the room's events, process all new input, and return the latest result. The room may still be open.
 
-        An unexpected exception is journalled and raised. Its third occurrence ends the round as `failed`.
+        An unexpected exception is recorded and raised. When the same one occurs for the third time, the round ends with
+        the outcome `failed` instead, so that a broken room is not retried without pause.
 
         Raises:
-            RoomSuspended: The room is a draft.
-            SyncError: Another process took over (`Fenced`), or the journal stayed unavailable.
-            RequestError: The stream holds a different configuration (409).
+            RoomSuspended: The room is a draft that its opener has yet to confirm, so it has no result.
+            SyncError: Another process took the room over (`Fenced`), or the journal stayed unavailable.
+            RequestError: A room with this ID was opened with a different configuration (409).
         """
         await self._journal.open()
         heartbeat = asyncio.create_task(self._journal.send_heartbeats())
@@ -122,16 +131,24 @@ class Room:
         return result
 
     async def _write_opening(self) -> None:
-        """Store the configuration if the stream is empty. Raises RequestError (409) if it holds another."""
+        """Store the room's configuration as its first event, if its stream is still empty.
+
+        Raises:
+            RequestError: The stream already begins with a different configuration (409).
+        """
         await self._journal.write_config(self._config)
         if self._history.opening != self._config:
             raise RequestError("This room was opened with a different configuration.", 409, "Use another room ID.")
 
     async def _settle(self) -> None:
-        """Hold rounds until all input is counted and summarised, and set the alarm for what is due next."""
+        """Run rounds until the stored result and summary cover all input, and schedule the room's next wake-up.
+
+        A round is one cycle of asking the twins and counting. One that new input makes obsolete is abandoned for
+        another. The wake-up is for the deadline, a retry, or the debate's next run.
+        """
         await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
         while not self._history.is_settled or self._history.has_stale_summary:
-            if self._history.is_settled:  # The write may read new submissions.
+            if self._history.is_settled:  # Only the summary is stale. Writing it may reveal new input, so loop again.
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):
@@ -141,10 +158,14 @@ class Room:
 
     @asynccontextmanager
     async def _take_turn(self) -> AsyncGenerator[None]:
-        """If a pass is due, wait until it may start. That comes before the round, and so before all its time limits.
+        """If the debate is due for a pass (one run with its LLM calls), wait for a free slot, and hold it in the block.
+
+        The wait comes before the round starts, so it uses none of the round's time limits. A poll, or a room without a
+        queue, does not wait.
 
         Raises:
-            RoundSuperseded: Something has come in meanwhile. If a pass is still due, the room keeps its place.
+            RoundSuperseded: New input arrived during the wait. The caller starts over, and the room keeps its place in
+                the queue if a pass is still due.
         """
         history = self._history
         ticket = request_turn(history, self._journal.clock.now()) if self._queue else None
@@ -161,9 +182,10 @@ class Room:
             yield
 
     async def _hold_round(self) -> None:
-        """Begin a round or resume the interrupted one, and take it to its result or to the room's cancellation.
+        """Run one round (ask the twins, count, store the result), or store the cancellation if the room was cancelled.
 
-        An unexpected error is journalled, and raised unless it has recurred so often that the round ends as `failed`.
+        New input starts a new round. Otherwise the interrupted one is resumed. An outage is raised for the caller to
+        retry. Any other error is recorded and raised, until its third occurrence ends the round as `failed`.
         """
         if self._history.has_new_submissions or self._history.queued_since:
             await self._journal.begin_round()
@@ -181,15 +203,19 @@ class Room:
                 raise
 
     async def _load_participants(self) -> None:
-        """Load the twins of those with whom the room opened, and of those who have a seat in this round."""
+        """Reload the twins of the room's original and current participants, if the room was given `load_twins`."""
         if self._load_twins:
             seated = self._history.get_config(self._history.current).question.participants
             self._participants = await self._load_twins((*self._config.question.participants, *seated))
 
     async def _decide_in_time(self) -> None:
-        """Decide the round, within the time that it has for the LLM.
+        """Run `_decide` with a deadline for its LLM calls, and abort it if the room is cancelled, closed or edited.
 
-        That wait may be long, so it is interrupted if the organiser cancels, closes or edits the room.
+        LLM calls can take minutes, and the organiser should not have to wait for them. A room without
+        `is_llm_available` has neither the deadline nor the abort.
+
+        Raises:
+            RoundSuperseded: The round was aborted, or new input calls for another.
         """
         if self._is_llm_available is None:
             with limit_llm_time(None):
@@ -201,6 +227,7 @@ class Room:
         lists = history.get_config(history.current).question.lists
 
         def is_stopped() -> bool:
+            """Return whether the room was cancelled, had its options edited, or began or ceased closing since."""
             is_edited = history.get_config().question.lists != lists
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
@@ -208,10 +235,10 @@ class Room:
             await self._journal.run_unless(self._decide(), is_stopped)
 
     async def _decide(self) -> None:
-        """Take the round to its committed result.
+        """Hold this round's debate or poll, and store its result, which may close the room.
 
         Raises:
-            RoundSuperseded: Something has come in meanwhile that calls for a new round.
+            RoundSuperseded: New input has made the round obsolete, so the caller must start another.
         """
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin, self._parser)

@@ -1,6 +1,14 @@
-"""The one way into rooms: open one, submit something to it, or view it.
+"""`Rooms`: the only way to open a room (one group decision), to send it input, or to read it.
 
-The API, the library and simulations share it. It only stores input; `negotiation.room.Room` then counts.
+The API (`serving/api/`), the library and simulations all call it. It validates input and appends it to the *journal*,
+the event log, and calls no twin and no LLM. `Room.run` in `negotiation/room.py` then does the slow work: it holds the
+debate or poll, and counts the result. Read that file next.
+
+The injected `start` connects the two. On a server it is `start_room` in `serving/workers/hosts.py`, which has
+`RoomHost.run_room` in `negotiation/room_actor.py` call `Room.run` in the background. The library has no `start`, and
+runs the room itself, in `scenarios/library/host.py`.
+
+A debate's mediator gets `PROPOSE_PROMPT` in `negotiation/debate/prompts.py`: see `negotiation/debate/mediator.py`.
 """
 
 import logging
@@ -38,16 +46,17 @@ from parley.rooms.submissions import Agreed, GuessAnswered, Left, Objected, Plan
 log = logging.getLogger(__name__)
 
 type Commit = Callable[[Sequence[NewEvent]], Awaitable[list[StoredEvent]]]
-"""Appends events in a transaction of the caller's, which holds other writes too. It may be called again."""
+"""Appends the given events in a transaction that also holds the caller's own writes. A retry may call it again."""
 
 
 @dataclass(frozen=True)
 class SubmissionReceipt:
-    """What became of a command.
+    """The result of `Rooms.submit`: what was stored for a command, such as a vote or a comment.
 
     Attributes:
-        submission: What the room read it as. For `TakeSeat`, that is the vote or agreement, if the room has it.
-        id: The ID of its event, which a retry gets again. None if it had no effect.
+        submission: The validated input that the command was turned into. For `TakeSeat`, it is the vote or agreement
+            that came with it, if the room accepted one.
+        id: The ID of the stored event. A retry gets the same ID. None if no event was needed.
         at: The time of that event.
     """
 
@@ -61,11 +70,16 @@ async def _start_nothing(room: str) -> None:
 
 
 class Rooms:
-    """All rooms of one journal. Its callers check who may do what, and it checks what a room accepts.
+    """Opens rooms (group decisions), stores people's input to them, and reads their state.
+
+    It checks whether a room accepts an input in its current state. Checking who may send it is the caller's job.
 
     Args:
-        start: Takes the ID of a room with new input, and has it counted. By default, the caller runs the `Room`.
-        learner: Lets twins learn from their people's input, in the transaction that stores it.
+        journal: The event log that holds the rooms.
+        start: Called with a room's ID after new input is stored, to have `Room.run` process it. A server passes
+            `start_room` from `serving/workers/hosts.py`. By default, nothing is started.
+        learner: Builds the events from which twins learn of their people's votes and answers. They are stored in the
+            same transaction as that input. See `ChoiceLearner` in `actors/advising/learning.py`.
     """
 
     def __init__(
@@ -89,12 +103,15 @@ class Rooms:
         plan: PlanSubmitted | None = None,
         commit: Commit | None = None,
     ) -> RoomConfig:
-        """Store and start a room, and return its configuration. Of several with one ID, the first holds.
+        """Store a new room, start its debate or poll, and return the stored configuration.
+
+        If a room with this ID exists, its original configuration is kept and returned, so a retry is safe.
 
         Args:
-            guests: For each participant who is no member, the ID of the link that gives them access.
-            plan: The planner's first text, which a room that `is_plan` needs.
-            commit: Stores the room together with the caller's own writes.
+            guests: For each participant who is not a member of the project, the ID of their invitation link.
+            plan: The first proposal, if a planner (an outside program) writes it instead of the mediator. It is
+                required if `config.is_plan`.
+            commit: Stores the room's events in one transaction with the caller's own writes.
         """
         events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
         if plan:
@@ -104,10 +121,13 @@ class Rooms:
         return stored[0].narrow(RoomOpened).event.config
 
     async def challenge(self, config: RoomConfig, objection: Object) -> None:
-        """Open the room that challenges a decision, unless it is open, and object to its proposal. Safe to retry.
+        """Contest an adopted decision, for a member who did not answer in person when it was made. Safe to retry.
+
+        This opens a new room, whose first proposal is to keep the decision, and submits the member's `objection` to
+        that proposal. If the room already exists, only the objection is added.
 
         Raises:
-            RequestError: The decision can no longer be challenged, or the room does not take the objection (409, 422).
+            RequestError: The decision can no longer be challenged, or the room refuses the objection (409, 422).
         """
 
         async def open_room() -> None:
@@ -119,16 +139,20 @@ class Rooms:
     async def submit(
         self, room: str, command: Command | TakeSeat | ActionRecorded, *, key: str | None = None
     ) -> SubmissionReceipt:
-        """Store a command with what twins learn from it, and start the room with the ID `room`. Safe to retry.
+        """Validate and store one input to a room, such as a vote or a comment, and have the room process it.
+
+        It returns without waiting for the new result, and is safe to retry.
 
         Args:
-            command: One from `negotiation.commands`, or a finished submission.
-            key: The idempotency key of the server's own input, which has no limit. Without one, a command that
-                repeats its person's last is taken for a retry.
+            room: The room's ID.
+            command: A command from `negotiation/commands.py` or `negotiation/debate/commands.py`, or a ready
+                `Submission`. An `ActionRecorded` only notes what was done about the decision.
+            key: An idempotency key, for input that the server generates. Such input is exempt from the limit on
+                submissions per person. Without a key, a command equal to its person's last one counts as a retry.
 
         Raises:
-            ApprovalNeeded: The organiser has to approve the seat.
-            RequestError: The room is missing (404), it does not take the command in its present state (409), or the
+            ApprovalNeeded: The person can join only after the organiser approves.
+            RequestError: The room is missing (404), it does not accept the command in its current state (409), or the
                 command does not fit its options (422).
         """
         if isinstance(command, ActionRecorded):
@@ -140,7 +164,16 @@ class Rooms:
     async def submit_to_all(
         self, rooms: Sequence[str], submission: Submission, commit: Commit | None = None
     ) -> list[StoredEvent]:
-        """Submit the same news to several rooms in one transaction, and return what `commit` has stored."""
+        """Store one submission, such as "the project's context has changed", in several rooms in one transaction.
+
+        Missing and unreadable rooms are skipped, and each room that got an event is started.
+
+        Args:
+            commit: Stores the events in one transaction with the caller's own writes.
+
+        Returns:
+            The stored events, as `commit` returns them.
+        """
         key = new_transaction()
 
         async def attempt() -> list[StoredEvent]:
@@ -158,10 +191,16 @@ class Rooms:
         return stored
 
     async def withdraw(self, withdrawals: Mapping[str, Withdrawal], cause: NewEvent, fence: Fence | None) -> None:
-        """Take a twin's words out of rooms, given by ID, in one transaction with the twin's own event, the `cause`.
+        """Hide in several rooms what a twin said there from information that its person has since taken back.
+
+        Args:
+            withdrawals: What to hide, by room ID. Deleted rooms are skipped.
+            cause: The event that records the withdrawal in the twin's own stream. It is stored in the same transaction,
+                so the twin and the rooms cannot disagree after a crash.
+            fence: Proof that the calling process still holds the twin's lease, its sole right to write.
 
         Raises:
-            Fenced: The twin has lost its lease, for example to an erasure. Nothing is stored.
+            Fenced: The twin has lost its lease, for example because its person is being erased. Nothing is stored.
         """
         rooms = [room for room in withdrawals if await self._journal.head(room_address(room))]  # Some may be deleted.
         events = [build_withdrawal(room, withdrawals[room], cause.key, cause.occurred_at) for room in rooms]
@@ -170,24 +209,33 @@ class Rooms:
             await self._start(room)
 
     async def view(self, room: str, reader: Reader | None = None, *, with_past: bool = False) -> RoomView:
-        """Return a room as a reader may see it. It calls no twin. Raises RequestError (404).
+        """Return a room's current state, limited to what `reader` may see. It only reads stored events.
 
         Args:
-            reader: By default, a member of its project who does not take part.
-            with_past: Also load superseded counts in full, to show the room as it was.
+            reader: Who is looking. By default, a member of the project who does not take part in the room.
+            with_past: Also load the details of earlier results that later ones have replaced.
+
+        Raises:
+            RequestError: There is no such room (404).
         """
         return RoomView(await self._read(room, with_past=with_past), reader)
 
     async def find(self, room: str, reader: Reader | None = None, *, with_past: bool = False) -> RoomView | None:
-        """Return a room as `view` does, or None if it is missing or has an invalid event."""
+        """Return a room's state as `view` does, or None if the room is missing or has an invalid event."""
         events = await self._read_if_valid(room, with_past=with_past)
         return RoomView(events, reader) if events else None
 
     async def _admit(self, room: str, command: Command, key: str | None) -> SubmissionReceipt:
-        """Read a command against the room as it is now, and store it. Raises ClosingConflict if that closes first."""
+        """Make one attempt to validate a command against the room's current state, store it, and start the room.
+
+        A retry of the person's last command stores nothing, and gets the original receipt.
+
+        Raises:
+            ClosingConflict: The room closed between the read and the write, so the caller must try again.
+        """
         history = RoomHistory(await self._read(room))
         if isinstance(command, AnswerQuestion) and history.find_question(command.question) is None:
-            history = RoomHistory(await self._read(room, with_past=True))  # A superseded count may have asked it.
+            history = RoomHistory(await self._read(room, with_past=True))  # An earlier result may have asked it.
 
         given = read_command(history, command)
         if given is None:
@@ -205,16 +253,18 @@ class Rooms:
 
         learned = await self._learn(history, given)
         released = await self._release(history, submission, events[-1])
-        ordered = [*events, *posted, *learned, *released]  # So a vote overrules no limit that its own reason states.
+        # The twin learns the vote after its posted reason. The order keeps it from overruling a limit stated there.
+        ordered = [*events, *posted, *learned, *released]
         await self._append(ordered)
         await self._start(room)
         return _write_receipt(events[-1], submission)
 
     async def _seat(self, room: str, command: TakeSeat) -> SubmissionReceipt:
-        """Seat a person and store their vote or agreement in one transaction.
+        """Add a person to a room's participants, and store any vote or agreement of theirs in the same transaction.
 
-        If voting has ended, they get their seat, and only their twin learns the vote. A refused agreement stores
-        nothing, so that they can read what leads now.
+        If the room refuses the vote, as when voting has ended, they still join, and only their twin learns of the vote.
+        If it refuses the agreement, the error is raised and nothing is stored, so that they can first read the current
+        proposal.
         """
         events = await self._read(room)
         history = RoomHistory(events)
@@ -236,6 +286,7 @@ class Rooms:
             related += await self._learn(history, given)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
+            """Return the events to append, given who has joined by now. It runs under the room's lock."""
             return [*build_seat_events(history, latest, command.join, command.approval, self._clock), *related]
 
         await self._journal.append_locked(room_address(room), SEATING_EVENTS, decide, new_transaction())
@@ -243,17 +294,21 @@ class Rooms:
         return receipt
 
     async def _follow_up(self, room: str, event: ActionRecorded) -> SubmissionReceipt:
-        """Store what has become of a room's decision. Nothing is counted again."""
+        """Store a note on what was done about a closed room's decision. Nothing is counted again."""
         new = build_follow_up(await self._read(room), event, self._clock)
         [stored] = await self._append([new])
         return _write_receipt(stored)
 
     def _build_posted_reason(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
-        """Build the events that post a vote's reason as a comment, if its person asked for that."""
+        """Build the events that post the reason for a vote as a comment. Empty unless the voter asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
 
     async def _release(self, history: RoomHistory, submission: Submission, event: NewEvent) -> list[NewEvent]:
-        """Build the events that free somebody who gives up their seat in a closed room from what that has adopted."""
+        """Build the events that free a person who leaves a closed room from the meetings and tasks that it adopted.
+
+        Empty unless `submission` says that somebody left or was removed, and the room is closed. `event` is the event
+        of that submission.
+        """
         if not (isinstance(submission, Left | Removed) and history.status == "closed"):
             return []
         question = history.get_config().question
@@ -262,7 +317,10 @@ class Rooms:
         return ledger.build_events(departure, f"left:{event.id}", self._clock.now())
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
-        """Build the events from which twins learn of this input. No twin and no LLM is called."""
+        """Build the events that teach a person's twin about their vote, agreement, objection or answer.
+
+        Empty if there is no `learner`, or nothing to learn. No twin and no LLM is called.
+        """
         if isinstance(given.submission, Agreed | Objected | GuessAnswered):
             lesson = check_prediction(history, given.submission)
         else:
@@ -270,10 +328,14 @@ class Rooms:
         return await self._learner.build_events(lesson) if self._learner and lesson else []
 
     async def _append(self, events: Sequence[NewEvent]) -> list[StoredEvent]:
+        """Append events to the journal in a new transaction, and return them as stored."""
         return await self._journal.append(events, new_transaction())
 
     async def _read(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:
-        """Return a room's events, or raise RequestError (404). Superseded counts are complete only `with_past`."""
+        """Return a room's events, oldest first, or raise RequestError (404) if there is no such room.
+
+        Results that later ones have replaced come with all their details only if `with_past` is set.
+        """
         address = room_address(room)
         if with_past:
             events = await self._journal.read(address, limit=sys.maxsize)
@@ -284,7 +346,10 @@ class Rooms:
         return events
 
     async def _read_if_valid(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:
-        """Return a room's events, or none if it is missing or invalid, so that one room cannot stop work on many."""
+        """Return a room's events, or an empty list if the room is missing or one of its events cannot be parsed.
+
+        It is for work on many rooms, which one broken room must not stop.
+        """
         try:
             return await self._read(room, with_past=with_past)
         except InvalidEventError as error:
@@ -295,9 +360,11 @@ class Rooms:
 
 
 async def _retry_after_closing[T](attempt: Callable[[], Awaitable[T]]) -> T:
-    """Repeat an attempt until no room has closed, and no plan has changed, between its reading and its writing.
+    """Call `attempt` again and again until its write does not collide with a room's closing or a change of the plan.
 
-    What an open room has admitted, a closed one may refuse, so each attempt reads the room again.
+    This is optimistic concurrency: the journal refuses the write if the room closed, or the project's decisions
+    changed, after `attempt` read them. So `attempt` must read them anew each time, since a closed room may refuse what
+    an open one accepted.
     """
     while True:
         with suppress(ClosingConflict, PlanConflict):
@@ -305,4 +372,5 @@ async def _retry_after_closing[T](attempt: Callable[[], Awaitable[T]]) -> T:
 
 
 def _write_receipt(event: NewEvent, submission: Submission | None = None) -> SubmissionReceipt:
+    """Build the result of `Rooms.submit` from the event that stores a submission."""
     return SubmissionReceipt(submission, str(event.id), event.occurred_at)

@@ -1,4 +1,12 @@
-"""Count a debate: who is for the proposal, whether it is adopted, and what people are asked about it."""
+"""Count a debate: who is for its proposal, whether the proposal is adopted, and what people are still asked.
+
+A person's own answer (agree or object) counts if they gave one, and otherwise their twin's rating does. The proposal
+wins if nobody vetoes it, and more are for it than against it. Each revision of the proposal is a new *version*: an
+agreement holds for one version only, but an objection holds until its person lifts it.
+
+These are pure functions of a `Debate` (`negotiation/debate/state.py`). Start at `count_debate` and `adopt`, which
+`negotiation/debate/rounds.py` calls. `negotiation/closing.py` then stores the result.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
@@ -25,7 +33,13 @@ type Stance = Literal["for", "against", "neutral", "unknown"]
 
 
 def find_response(debate: Debate, person: str) -> DebateResponse:
-    """Return a person's answer to the proposal as it stands. One to an earlier version is none."""
+    """Return how a person has responded to the current version of the proposal.
+
+    Returns:
+        "agreed" or "objected" if they answered this version in person, "delegated" if they left the decision to their
+        twin, "settled" if their twin agreed for them under a standing permission, and otherwise "none". An answer to an
+        earlier version gives "none".
+    """
     match debate.answers.get(person):
         case Agreed(proposal=id) if id == debate.resolution_id:
             return "agreed"
@@ -40,7 +54,11 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
 
 
 def _is_settled(debate: Debate, person: str) -> bool:
-    """Return whether a person's twin agrees for them. It does not once they have a part in the room themselves."""
+    """Return whether a person's twin agrees to the proposal on their behalf, as they may allow for small matters.
+
+    The twin's verdicts must offer that, with no doubt about a limit, no unread text and no LLM failure. It never
+    applies to a person who takes part in the room themselves: see `has_part`.
+    """
     check = debate.get_check(person)
     if not (debate.proposal and check and check.settles) or any(list_pending(check, check.verdicts)):
         return False
@@ -48,30 +66,39 @@ def _is_settled(debate: Debate, person: str) -> bool:
 
 
 def has_part(debate: Debate, person: str) -> bool:
-    """Return whether a person has opened the room, has written in it, or has a private question open there."""
+    """Return whether a person is personally involved in the room, so that their twin may not agree for them.
+
+    They are if they opened it, have written in it, or have yet to answer a private question of the mediator.
+    """
     has_written = any(words.is_own and words.person == person for words in debate.history.conversation.contributions)
     is_asked = any(asked.person == person for asked in debate.list_open_questions())
     return person == debate.config.opened_by or has_written or is_asked
 
 
 def has_objected(debate: Debate, person: str) -> bool:
-    """Return whether a person's objection counts. It does for every version, until they lift it."""
+    """Return whether a person has an objection in force, to the current proposal or to any earlier version.
+
+    An objection lasts until they agree, or leave the decision to their twin.
+    """
     return isinstance(debate.answers.get(person), Objected)
 
 
 def list_answered(debate: Debate) -> list[str]:
-    """Return who has answered this version in person."""
+    """Return the IDs of the participants who personally agreed or objected to the proposal's current version."""
     seated = debate.config.question.participants
     return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
 
 
 def list_settled(debate: Debate) -> list[str]:
-    """Return whose twins agree to this version for them."""
+    """Return the IDs of the participants whose twins agree to the current proposal on their behalf."""
     return [person for person in debate.config.question.participants if find_response(debate, person) == "settled"]
 
 
 def count_agreed(debate: Debate) -> int:
-    """Return how many agree in person to the proposal or, whatever has happened since, agreed to the decision."""
+    """Return how many participants have personally agreed to the current proposal.
+
+    Once the room has adopted the proposal, this is the number at its closing, even if somebody has left since.
+    """
     history = debate.history
     closing = history.current.result if history.status == "closed" else None
     if closing is None or closing.winner is None:
@@ -86,7 +113,11 @@ def count_agreed(debate: Debate) -> int:
 
 
 def find_stance(debate: Debate, person: str) -> Stance:
-    """Return how a participant counts: by their own answer, or else by their twin's rating."""
+    """Return whether a participant counts as for or against the proposal, as neutral, or as unknown.
+
+    An agreement or a standing objection decides. Otherwise their twin's rating from 0 to 5 does: 3 or more is "for",
+    below 2 is "against", between them is "neutral", and no rating is "unknown".
+    """
     if find_response(debate, person) in ("agreed", "settled"):
         return "for"
     if has_objected(debate, person):
@@ -101,7 +132,10 @@ def find_stance(debate: Debate, person: str) -> Stance:
 
 
 def list_own_vetoers(debate: Debate) -> list[str]:
-    """Return who has said themselves that this or an earlier version is not possible, and has not lifted that."""
+    """Return the IDs of the people who have personally objected with "not possible for me", and not lifted that.
+
+    Such a veto carries over to later versions of the proposal. The twins' vetoes are not included.
+    """
     vetoers = []
     for person in debate.config.veto_holders:
         answer = debate.answers.get(person)
@@ -111,7 +145,10 @@ def list_own_vetoers(debate: Debate) -> list[str]:
 
 
 def is_impossible(debate: Debate) -> bool:
-    """Return whether a twin or a person vetoes the very text that was checked, or it exceeds a project's budget."""
+    """Return whether the latest proposal is ruled out by a twin's veto, a person's veto, or a budget that it exceeds.
+
+    A person's veto counts here only if it is about this exact version. `is_vetoed` also counts earlier ones.
+    """
     if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
         return True
     if any(find_response(debate, person) == "objected" for person in list_own_vetoers(debate)):
@@ -120,14 +157,19 @@ def is_impossible(debate: Debate) -> bool:
 
 
 def is_vetoed(debate: Debate) -> bool:
-    """Return whether the checked proposal is impossible, or somebody has yet to lift their veto of an earlier one."""
+    """Return whether a veto or a budget keeps the latest proposal from being adopted.
+
+    Unlike `is_impossible`, this includes a person's veto of an earlier version that they have not lifted. Such a veto
+    lets a revision be posted, but not adopted.
+    """
     return is_impossible(debate) or bool(list_own_vetoers(debate))
 
 
 def may_ask_people(debate: Debate) -> bool:
-    """Return whether the running pass is to put a planner's request for approval to the people.
+    """Return whether a proposal that a planner (an outside program) sent for approval should now go to the people.
 
-    Only the first check of its latest text can, since a planner that was told to stop has moved on.
+    It should if no twin is against it and nothing vetoes it. Only the twins' first judgement of the planner's latest
+    text can do this: if they stopped it then, the planner has moved on, and a later change of mind must not revive it.
     """
     config = debate.config
     if not (config.asks_approval and config.is_under_review and debate.proposal):
@@ -140,7 +182,11 @@ def may_ask_people(debate: Debate) -> bool:
 
 
 def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
-    """Return whether the resolution is not what the organiser closed on or the planner last wrote, or is too late."""
+    """Return whether a proposal can no longer be adopted because it has been overtaken.
+
+    That is so if the organiser closed the room while seeing another version, if the planner (an outside program) has
+    sent a newer text, or if it is too late for one of the proposal's meetings.
+    """
     resolution = proposal.resolution
     if debate.closed_on not in (None, resolution.id) or debate.is_revised_since(proposal):
         return True
@@ -151,9 +197,14 @@ def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
-    """Return whether all have agreed or left it to a twin that is not against the proposal, and somebody is for it.
+    """Return whether everybody has accepted the proposal, so that the room can close before its deadline.
 
-    A twin that settles it agrees for its person. Only `members`, who have access to the room, are awaited.
+    Each participant must have agreed, in person or through their twin, or have left the decision to a twin that is not
+    against it. At least one must be for it, and nobody may veto it. If the room expects a number of people, so many
+    must have joined. A room that admits guests and has no such number gives False.
+
+    Args:
+        members: The IDs of the people who still have access to the room. Nobody else is waited for.
     """
     if debate.proposal is None or is_vetoed(debate):
         return False
@@ -169,7 +220,10 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
 
 
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
-    """Return how many have answered in person, or None if the room does not wait for people."""
+    """Return how many people have personally answered the current proposal, and how many are expected to.
+
+    None if the room does not wait for people. `members` are the IDs of those who still have access to it.
+    """
     if not debate.config.wait_for_people:
         return None
     answered = len(list_answered(debate))
@@ -178,13 +232,25 @@ def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
 
 
 def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
-    """Return the participants with access. Nobody waits for the invented people of a sample."""
+    """Return the IDs of the participants whose answers the room waits for: those among `members`, who have access.
+
+    The fictional people of a sample project are left out, unless an answer has been given for them.
+    """
     present = [person for person in debate.config.question.participants if person in members]
     return [person for person in present if not is_sample(person) or person in debate.answers]
 
 
 def count_debate(debate: Debate, members: Collection[str]) -> Result:
-    """Return what the room would decide if it closed now. Until `adopt` adds it, the result lacks the text."""
+    """Return the result that the debate would have if the room closed now.
+
+    The outcome is "decided" if there is a current proposal that nobody vetoes, with more participants for it than
+    against. It is `provisional` if a hard limit may have been missed, and a best guess if the participants with an
+    unknown stance could overturn it. The result also has each person's next open question. It lacks the winning text,
+    which `adopt` adds at closing.
+
+    Args:
+        members: The IDs of the people who still have access to the room.
+    """
     stances = [find_stance(debate, person) for person in debate.config.question.participants]
     lead = stances.count("for") - stances.count("against")
 
@@ -216,8 +282,13 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 
 
 def adopt(debate: Debate, result: Result) -> Result:
-    """Return the result with which a room closes: if it is decided, with the resolution and whom it books."""
-    result = result.replace(turnout=None)  # Beside the agreements, it would tell how many have objected.
+    """Turn a result of `count_debate` into the final result with which the room closes.
+
+    If the proposal has won, this adds its text, the earlier decisions' lines that it cancels, and who is excused from
+    its meetings. But twins alone may neither cancel earlier decisions nor adopt the proposal of a planner (an outside
+    program). In a room that does not wait for people, such a result becomes "incomplete".
+    """
+    result = result.replace(turnout=None)  # Turnout minus the published agreements would reveal the objections.
     if debate.proposal is None or result.outcome != "decided":
         return result
 
@@ -228,7 +299,10 @@ def adopt(debate: Debate, result: Result) -> Result:
 
 
 def _list_absent(debate: Debate) -> dict[int, list[str]]:
-    """Return by the number of a meeting who is optional, and busy then."""
+    """Return the IDs of the optional participants who cannot attend each of the proposal's meetings.
+
+    The keys are the meetings' numbers, from 1. These people's calendars are not booked for them.
+    """
     absent: defaultdict[int, list[str]] = defaultdict(list)
     for person, verdict in debate.verdicts.items():
         for number in verdict.misses:
@@ -237,15 +311,20 @@ def _list_absent(debate: Debate) -> dict[int, list[str]]:
 
 
 def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
-    """Yield each reason for which the proposal may not be possible for somebody."""
+    """Yield each reason why the proposal may yet prove impossible for somebody, which makes the result provisional.
+
+    A reason is a twin's doubt about a hard limit, text that a twin has not read, or a twin that failed to judge.
+    """
     for check in debate.list_checks():
         yield from list_pending(check, [debate.get_verdict(check.person)])
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
-    """Return why the last pass or a check lacks an answer of the LLM. An outage comes first, as it is waited out.
+    """Return the kind of LLM failure that has left the debate incomplete, or None if there was none.
 
-    A spent budget is waited out only while there is no proposal to decide on.
+    An outage ("unavailable"), of the mediator's LLM or a twin's, takes priority, because the room waits and retries. A
+    spent budget ("over_budget") makes it wait too, so that is reported only while there is no proposal to decide on.
+    "failed" is any other failure of the mediator.
     """
     if debate.phase is Phase.OUTAGE or any(check.llm_failure == "unavailable" for check in debate.list_checks()):
         return "unavailable"
@@ -255,7 +334,7 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
 
 
 def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
-    """Return each person's first question. Their others wait until they have answered it."""
+    """Keep only the first question for each person, so that nobody is asked several things at once in a room."""
     first: dict[str, Question] = {}
     for question in questions:
         first.setdefault(question.person, question)
@@ -263,7 +342,11 @@ def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
 
 
 def _present_question(asked: PrivateQuestion) -> Question:
-    """Return a question of the mediator for its person's inbox. It may be open, so its answer is in words."""
+    """Convert the mediator's private question to the form that the person's inbox shows.
+
+    The person can answer in free text, or decline. If the mediator asks for permission to tell the group a `sentence`,
+    they also get the buttons "Tell them" and "No".
+    """
     answers = (TELL_THEM, NO, DECLINE) if asked.sentence else (DECLINE,)
     return Question(
         id=asked.id, person=asked.person, kind="private", text=asked.text, sentence=asked.sentence, answers=answers
@@ -271,7 +354,12 @@ def _present_question(asked: PrivateQuestion) -> Question:
 
 
 def _ask_about_limits(debate: Debate) -> Iterator[Question]:
-    """Yield a question for each participant whose twin vetoes the proposal or doubts it, unless they have answered."""
+    """Yield the question "Is this possible for you?" for each participant whose twin vetoes or doubts the proposal.
+
+    A proposal that a veto has kept from being posted is shown only to the people with a veto, inside their question.
+    Answered questions are skipped, and nobody is asked before a planner (an outside program) has put its proposal to
+    the people.
+    """
     proposal = debate.checked
     if proposal is None or debate.config.is_under_review:
         return
@@ -280,7 +368,7 @@ def _ask_about_limits(debate: Debate) -> Iterator[Question]:
     question = debate.config.question
     for person in question.participants:
         verdict = debate.get_verdict(person)
-        # Of a proposal that is blocked, nobody else may learn anything.
+        # A question quotes the proposal. While that is blocked (not posted), a mere doubt is no reason to reveal it.
         if not (verdict.vetoes or (verdict.doubts and debate.proposal)):
             continue
 

@@ -1,4 +1,12 @@
-"""The mediator's part in a debate: what it is told, and what it may answer."""
+"""The interface of the mediator, the agent that writes a debate's proposal and has no vote.
+
+It gets a `Briefing` and returns a `Move`. `Pass` in `negotiation/debate/passes.py` builds the briefing and calls it,
+and `negotiation/debate/review.py` checks the move before any person sees it.
+
+The implementation is `LlmMediator` in `negotiation/debate/mediator_llm.py`. Its prompt is `PROPOSE_PROMPT` in
+`negotiation/debate/prompts.py`, with those of `PROPOSE_RULES` that the briefing calls for. Without an LLM there is no
+mediator, and every new room is a poll.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -15,13 +23,15 @@ from parley.rooms.submissions import PlanSubmitted
 
 @dataclass(frozen=True)
 class Setback:
-    """What is wrong with a text of the mediator.
+    """Feedback to the mediator on why its text failed the twins' check, so that it can revise the text.
 
     Attributes:
-        lines: All of its lines.
-        struck: Those that misstate or expose somebody, copy confidential words, or disagree with its facts.
-        impossible: Those that are not possible for somebody, as far as that is known.
-        broken: The entries of the mediator's own notes that it breaks, and any budget of the project.
+        lines: All lines of the failed text. Empty if it is the proposal already posted, or had only questions.
+        struck: The lines that were rejected because they misstate or expose somebody, copy confidential wording, or
+            contradict the proposal's structured facts.
+        impossible: The lines that a twin has vetoed. The headline stands in if a veto names no line.
+        broken: The limits that the text breaks, as far as twins have told the mediator of them, and any budget that it
+            exceeds.
     """
 
     lines: Sequence[str] = ()
@@ -32,18 +42,22 @@ class Setback:
 
 @dataclass(frozen=True)
 class Briefing:
-    """All that the mediator reads in order to propose. It has no verdict, and no raw text but what people `confided`.
+    """The mediator's whole input for writing a proposal.
+
+    It has no ratings of twins. Of people's private text, it has only what they wrote to the mediator themselves.
 
     Attributes:
-        question: Its `messages` are the debate.
-        free_times: If the question involves time, when everybody or most are free within its period.
-        notes: By person ID, what their twin has told the mediator. Only what `is_open` may be repeated.
-        confided: By person ID, what they wrote to the mediator alone, and what became of its questions to them.
-        standing: The proposal that people have seen, if any.
-        setback: Why its last text failed the check, or why the `standing` one is no longer possible.
-        may_ask: The IDs of the people whom it may ask a private question.
-        must_propose: It may ask people only beside a proposal.
-        unchecked: The question's requirements on the result that code cannot check.
+        question: The room's question. Its `messages` are the public debate so far.
+        project: The project's notes, conversation and earlier decisions.
+        free_times: If the question involves time, descriptions of when everybody, or else most, are free.
+        notes: By person ID, the confidential note: the profile entries that their twin has passed to the mediator. Only
+            those marked `is_open` may be repeated to the group.
+        confided: By person ID, their private messages to the mediator, and its questions to them with any answers.
+        standing: The proposal that is currently posted, if any.
+        setback: Why the mediator's last text failed the twins' check, or why `standing` has become impossible.
+        may_ask: The IDs of the people to whom the mediator may put a private question.
+        must_propose: The mediator must return a proposal. If False, it may return only questions, and wait.
+        unchecked: Requirements in the question that code cannot check, so that the mediator has to observe them.
     """
 
     question: RoomQuestion
@@ -59,30 +73,44 @@ class Briefing:
     unchecked: Sequence[str] = ()
 
     def without_passages(self) -> "Briefing":
-        """Return the briefing without the project's notes and conversation, for a provider that refuses some."""
+        """Return a copy without the project's notes and conversation, for a retry after the LLM provider's refusal."""
         return replace(self, project=self.project.replace(notes=(), conversation=()))
 
     def has_secret_of(self, person: str) -> bool:
-        """Return whether it holds something of a person's that the others have not read."""
+        """Return whether the mediator's input includes a confidential note or private messages of this person."""
         return bool(self.notes.get(person) or self.confided.get(person))
 
 
 @dataclass(frozen=True)
 class Move:
-    """The answer to a briefing: a `proposal`, questions `to_people`, or both."""
+    """The mediator's output: a `proposal` for the group, private questions to single people, or both."""
 
     proposal: Proposal | None = None
     to_people: Sequence[PrivateQuestion] = ()
 
 
 class Mediator(Protocol):
-    """Leads a debate. Every method may raise `LlmError`."""
+    """The agent that turns a debate into one proposal for the group. Every method may raise `LlmError`.
+
+    Implemented by `LlmMediator` in `negotiation/debate/mediator_llm.py`, with the prompts in
+    `negotiation/debate/prompts.py`.
+    """
 
     async def propose(self, briefing: Briefing) -> Move:
-        """Propose a decision, or ask what the briefing allows."""
+        """Write a proposal from the debate and the confidential notes, or private questions to people, or both.
+
+        Only the people in `briefing.may_ask` may be asked, and a proposal is required if `briefing.must_propose`.
+        """
 
     async def is_refused(self, text: str) -> bool:
-        """Return whether the LLM's provider refuses a request that holds this text."""
+        """Return whether the LLM provider refuses a prompt that contains this text, as a content filter may.
+
+        After a refusal, the debate uses this to find the offending message and go on without it.
+        """
 
     async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        """Return a planner's proposal as a resolution, with its facts and the lines of the plan that it would end."""
+        """Convert the text that a planner (an outside program) proposes to an `Option` that twins can judge.
+
+        The wording is kept. This adds its structured facts (meetings, costs, dishes and tasks), and the IDs of the
+        earlier decisions' lines that adopting it would cancel.
+        """

@@ -1,8 +1,17 @@
-"""One pass of a debate. `negotiation/debate/schedule.py` says when one is held.
+"""One *pass*: a single run of a debate, from the twins' opening statements to a posted proposal.
 
-    positions -> replies -> proposal -> check -> objections -> another proposal
+1. Positions: each twin posts what its person wants, and sends the mediator a confidential *note* of relevant profile
+   entries.
+2. Replies: each twin may answer another.
+3. The proposal: the mediator writes one text for the group (`negotiation/debate/mediator.py`).
+4. The check: before any person sees that text, each twin judges it, and strikes the lines that expose its person
+   (`negotiation/debate/review.py`). If the text fails, the mediator revises it once.
+5. Objections: the proposal is posted, and twins that are against it say why. The mediator may then go back to step 3.
 
-A text that fails the check is never stored. An interrupted pass begins anew, with what the twins had said.
+`DebateRound` in `negotiation/debate/rounds.py` calls `Pass.hold`, when `negotiation/debate/schedule.py` says that a
+pass is due. Twins are called through `negotiation/twins/panel.py`.
+
+A struck line is never stored. An interrupted pass starts again, and reuses what the twins had already posted.
 """
 
 import logging
@@ -66,7 +75,11 @@ log = logging.getLogger(__name__)
 
 
 def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
-    """Return the events for twins' responses, by person ID: their verdicts, and the entries that join their notes."""
+    """Build the room events that store twins' responses to a proposal. `responses` are by person ID.
+
+    Each twin gets an event for its verdicts. If it cited profile entries against the proposal, a second event adds
+    those to its confidential note for the mediator.
+    """
     events: list[RoomEvent] = []
     for person, response in responses.items():
         events.append(VerdictsGiven(check=response.check))
@@ -77,12 +90,16 @@ def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEve
 
 @dataclass(frozen=True)
 class Pass:
-    """Leads the twins and the mediator through one pass.
+    """Leads the twins and the mediator through one run of a debate: positions, replies, proposal, check, objections.
 
     Attributes:
-        team: Delivers every public message, and gives the twins their turns.
-        payer: Whose budget all its calls use. None: that of whoever opened the room.
-        absent: The people whose twins could not check a text. The mediator goes on without their confidences.
+        journal: The room's event stream.
+        twins: Calls the participants' twins, with time limits.
+        team: The group chat that delivers every public message, and gives the twins their turns.
+        mediator: Writes the proposal.
+        payer: The ID of the person whose LLM budget pays for all calls of the pass. None means the room's opener.
+        absent: Collects the people whose twins failed to check the mediator's text for leaks. The mediator then writes
+            without their confidential information.
     """
 
     journal: RoomJournal
@@ -94,11 +111,15 @@ class Pass:
 
     @property
     def _debate(self) -> Debate:
+        """The debate's current state, computed anew from the room's events on each access."""
         return Debate(self.journal.history)
 
     @property
     def _question(self) -> RoomQuestion:
-        """The room's question, with the debate so far."""
+        """The room's question, with the project's context and the debate's messages attached, for a prompt.
+
+        A long debate is shortened, but keeps every message of a person that the mediator has yet to read.
+        """
         debate = self._debate
         said = debate.history.conversation.messages
         read_version = debate.progress.read_version
@@ -106,7 +127,13 @@ class Pass:
         return debate.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
-        """Hold the pass, and journal how it ended. Raises RoundSuperseded if it has become obsolete meanwhile."""
+        """Run the debate once, store the start and end of that pass, and return how it ended.
+
+        An LLM failure is returned as an outcome, and not raised.
+
+        Raises:
+            RoundSuperseded: New input, such as a withdrawn message, has made the pass obsolete.
+        """
         await self.journal.write(PassStarted(payer=self.payer, read=self.twins.briefing.sources))
         try:
             with charge_to(self.payer):
@@ -118,7 +145,15 @@ class Pass:
         return outcome
 
     async def _negotiate(self) -> PassOutcome:
-        """Take the debate's five steps, and the last three again while twins have new objections."""
+        """Collect the twins' positions and replies, then have the mediator propose, and revise after objections.
+
+        The mediator revises, up to `max_proposals` texts in all, while twins object or add to their confidential notes.
+
+        Returns:
+            "awaits_text" if a twin is still reading its person's text, "awaits_answers" if the mediator asked people
+            instead of proposing, "failed" if the new text failed the twins' check and an earlier proposal stays in
+            place, and otherwise "done".
+        """
         await self._post_positions()
         if self._is_reading():
             return "awaits_text"
@@ -127,10 +162,12 @@ class Pass:
         await self.journal.write(StepStarted(step="proposal"))
         for number in range(self._debate.config.max_proposals):
             review = await self._propose()
-            if review.setback and number:  # A revision that fails leaves the proposal that passed.
+            if review.setback and number:  # A revision has failed the check, so keep this pass's earlier proposal.
                 break
+            # A failed text replaces an earlier pass's proposal only if that is impossible too, and the new text was
+            # vetoed but not struck. A person's answer that it is possible after all could then unblock it.
             if review.setback and self._debate.proposal and not (review.proposal and is_impossible(self._debate)):
-                return "failed"  # That of an earlier pass gives way only to one that a single answer could unblock.
+                return "failed"
             known = {source for person in review.responses for source in self._debate.get_note(person)}
             await self._publish(review)
             if review.setback or review.proposal is None:
@@ -144,7 +181,13 @@ class Pass:
     # 1. Positions
 
     async def _post_positions(self) -> None:
-        """Have each twin post a position and send its note, unless those still hold. Raises LlmUnavailable."""
+        """Have each twin post its opening statement, and send the mediator its confidential note.
+
+        A twin is skipped if its statement and note from an earlier pass are still up to date.
+
+        Raises:
+            LlmUnavailable: The LLM is down, or the budget is spent.
+        """
         debate = self._debate
         due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
         heard = list_heard(debate.history)
@@ -158,7 +201,10 @@ class Pass:
         require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 
     def _is_reading(self) -> bool:
-        """Return whether a twin will soon have read a message or a few files. A room that has to close cannot wait."""
+        """Return whether the debate should wait for a twin that is still reading a message or a few files.
+
+        That text may change its person's position. A room that has been told to close does not wait.
+        """
         history = self.journal.history
         openings = history.conversation.openings
         seated = history.get_config().question.participants
@@ -167,7 +213,10 @@ class Pass:
     # 2. Replies
 
     async def _post_replies(self) -> None:
-        """Give each twin a turn to answer the others, unless it has had one since they last opened."""
+        """Give each twin one turn, in parallel, to reply to the other participants' opening statements.
+
+        A twin is skipped if it has had a turn since the latest of those. In a large room, nobody replies.
+        """
         debate = self._debate
         speakers = list_speakers(debate.history, self.twins.list_present(debate.config.question.participants))
         turns = {person: partial(self._reply, person) for person in speakers if debate.has_to_reply(person)}
@@ -177,7 +226,11 @@ class Pass:
             await self.team.speak([], turns)
 
     async def _reply(self, person: str, heard: Sequence[Message]) -> list[Message]:
-        """Take a twin's turn: journal what it adds to its note, and post its reply to another member."""
+        """Ask one person's twin to reply to the messages that it has `heard`, and return the posted reply, if any.
+
+        The profile entries that it adds to its confidential note are stored too, unless the person wrote that note
+        themselves. A reply is dropped unless it answers another participant's message.
+        """
         debate = self._debate
         noted = [source.id for source in debate.get_note(person)]
         question = self._question.replace(messages=heard, cited=noted)
@@ -196,7 +249,14 @@ class Pass:
     # 3. The proposal, and 4. the check
 
     async def _propose(self) -> CheckedMove:
-        """Have a text written and checked. If a part of the briefing fails, begin anew without it. Raises LlmError."""
+        """Get the mediator's next text, checked by the twins, and retry without any input that makes this fail.
+
+        If a twin cannot check the text for leaks, the mediator writes again without that person's confidential
+        information. If the LLM provider refuses the prompt, the offending texts are found, recorded and left out.
+
+        Raises:
+            LlmError: The LLM failed for another reason, or no single text explains the refusal.
+        """
         while True:
             try:
                 return await self._write_checked()
@@ -209,7 +269,10 @@ class Pass:
                 await self.journal.write(WordsRefused(ids=refused))
 
     def _list_probed(self) -> list[Source]:
-        """Return all that people and their twins have put before the mediator."""
+        """Return the texts that may have made the LLM provider refuse the mediator's prompt.
+
+        These are the public messages, people's private messages to the mediator, and the twins' confidential notes.
+        """
         debate = self._debate
         texts = [Source(id=message.id, text=message.text) for message in self._question.messages]
         for person in debate.config.question.participants:
@@ -218,7 +281,7 @@ class Pass:
         return texts
 
     async def _find_refused(self, texts: Sequence[Source]) -> list[str]:
-        """Return the IDs of the texts that the LLM refuses on their own, by bisection."""
+        """Return the IDs of the texts that the LLM provider refuses even on their own, searching by bisection."""
         if not (texts and await self.mediator.is_refused("\n".join(source.text for source in texts))):
             return []
         if len(texts) == 1:
@@ -228,11 +291,14 @@ class Pass:
         return first + second
 
     async def _write_checked(self) -> CheckedMove:
-        """Have the mediator write a text that passes the check, with at most one unseen revision.
+        """Have the mediator write a text and the twins check it. If it fails, have it revised and checked once more.
+
+        No person sees the first attempt. The revision may fail too, and the result then has a `setback`, which says
+        why.
 
         Raises:
-            TwinsAbsent: The text may expose these people, and their twins could not check it.
-            LlmError: The mediator failed.
+            TwinsAbsent: The text may expose some people whose twins could not check it.
+            LlmError: The mediator failed, or the twins' LLM is unavailable.
         """
         briefing = await self._brief()
         review = await self._check(briefing, await self.mediator.propose(briefing))
@@ -244,7 +310,11 @@ class Pass:
         return await self._check(briefing, await self.mediator.propose(briefing))
 
     async def _check(self, briefing: Briefing, move: Move) -> CheckedMove:
-        """Review a move. A proposal that the twins have already checked as it is needs no second check."""
+        """Have the twins check the mediator's `move` (its proposal and private questions), and return what passes.
+
+        If it only repeats the posted proposal, and the twins' verdicts on that are current and have no veto, those
+        verdicts are reused, and no twin is called.
+        """
         await self._stop_if_obsolete()
         debate = self._debate
         move = replace(move, proposal=move.proposal and _keep_explanation(debate, move.proposal))
@@ -259,14 +329,22 @@ class Pass:
         return review
 
     async def _learn_from_failure(self, failed: Proposal | None, responses: Mapping[str, ResponseToDraft]) -> None:
-        """Journal the entries that a text broke, and the verdicts if its resolution is the one that stands."""
+        """Store what is still useful from the twins' responses to a proposal that has failed their check.
+
+        The profile entries that they cited against it join their notes, so that the mediator can avoid the conflict.
+        Their verdicts are stored only if the `failed` text makes the same decision as the proposal already posted.
+        """
         standing = self._debate.proposal
         is_standing = failed and standing and failed.resolution.id == standing.resolution.id
         events = build_check_events(responses)
         await self.journal.write(*(event for event in events if is_standing or isinstance(event, NoteExtended)))
 
     async def _brief(self) -> Briefing:
-        """Gather all that the mediator may read. That is no confidence of somebody whose twin cannot check."""
+        """Gather the input for the mediator's prompt: the debate, the confidential notes and the project's context.
+
+        A person's note and private messages are left out if their twin is missing or has failed, since nobody could
+        check the mediator's text for leaks of them.
+        """
         await self._stop_if_obsolete()
         debate = self._debate
         history = debate.history
@@ -295,7 +373,7 @@ class Pass:
         )
 
     async def _list_free_times(self, now: datetime) -> list[str]:
-        """Return when everybody or most are free, if the question involves time."""
+        """Describe the times at which everybody, or else most, are free. Empty if the question involves no time."""
         debate = self._debate
         question = debate.config.question
         if question.period is None:
@@ -305,7 +383,11 @@ class Pass:
         return list_free_stretches(busy, question.period, now, question.zone)
 
     async def _publish(self, review: CheckedMove) -> None:
-        """Journal what has come through the check in place of the last proposal, and ask the people."""
+        """Store the outcome of the twins' check: the proposal, their verdicts, and the mediator's private questions.
+
+        A proposal that passed replaces the previous one, and is announced in the room. One that failed replaces it too,
+        but is marked as blocked and not announced. If there are only questions, the previous proposal stays.
+        """
         await self._stop_if_obsolete()
         is_blocked = review.setback is not None
         events: list[RoomEvent] = []
@@ -320,9 +402,13 @@ class Pass:
     # 5. Objections
 
     async def _hear_objections(self, responses: Mapping[str, ResponseToDraft]) -> bool:
-        """Post the proposal, and let each twin that is against it object, once. Return whether any has."""
+        """Show the twins the posted proposal, let those against it object in public, and return whether any did.
+
+        A twin gets a turn only if its response cites profile entries that the group may hear. It gets none if its
+        person has agreed, or if either of them has already replied to this version.
+        """
         debate = self._debate
-        if debate.proposal is None:  # A withdrawal has hidden it.
+        if debate.proposal is None:  # Somebody has just withdrawn words that the proposal may repeat, which hides it.
             raise RoundSuperseded
 
         post = announce(debate.proposal)
@@ -336,13 +422,16 @@ class Pass:
         return not self._list_objectors(post).isdisjoint(turns)
 
     def _list_objectors(self, post: Message) -> set[str]:
-        """Return who has answered a proposal's message in public, in person or through their twin."""
+        """Return the IDs of the people who have publicly replied to a proposal's `post`, in person or by their twin."""
         return {said.person for said in self.journal.history.conversation.list_messages() if said.replies_to == post.id}
 
     async def _object(
         self, person: str, proposal: Proposal, entries: Sequence[Source], heard: Sequence[Message]
     ) -> list[Message]:
-        """Take a twin's turn: post its objection, which rests on these entries alone."""
+        """Ask one person's twin to object to the proposal from these profile entries, and return what was posted.
+
+        The list is empty if the twin stays silent or fails.
+        """
         question = self._question.replace(messages=heard)
         ids = [source.id for source in entries]
         objection = await self.twins.try_call(person, lambda twin: twin.write_objection(question, proposal, ids))
@@ -353,7 +442,12 @@ class Pass:
     # A planner's proposal
 
     async def _review_plan(self) -> PassOutcome:
-        """Read the planner's latest text, and have the twins check it and object. They strike nothing."""
+        """Run the pass for a proposal that a planner (an outside program) wrote, in place of the mediator.
+
+        An LLM extracts the facts of a new text. The twins then judge it, and may object. They strike no lines, since
+        the planner has seen no confidential notes. If the planner asked for approval and no twin is against the
+        proposal, the room gets a deadline, which puts it to the people.
+        """
         debate = self._debate
         plan = debate.plan
         assert plan is not None, "A planner's room opens together with its text."
@@ -362,7 +456,7 @@ class Pass:
         if proposal is None or debate.is_revised_since(proposal):
             try:
                 resolution = await self.mediator.read_facts(self._question, plan, self.journal.clock.now())
-            except LlmError:  # Otherwise people could agree to the text that the planner has replaced.
+            except LlmError:  # Remove the old proposal, or people could agree to a text that has been replaced.
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
             implied = sorted(set(resolution.ends).difference(plan.ends))
@@ -383,9 +477,11 @@ class Pass:
         return "done"
 
     async def _stop_if_obsolete(self) -> None:
-        """Raise RoundSuperseded if words have been hidden since the round began, somebody has gone, or the room closes.
+        """Read the room's new events, and raise `RoundSuperseded` if they make it wrong to go on with this debate.
 
-        The text in hand may repeat those words, expose a person whose twin would no longer check it, or go unread.
+        There are three such cases. Words were withdrawn, which the mediator's text may repeat. A participant has left,
+        so their twin would no longer check the text for leaks. Or the room is closing, so people would not get to read
+        it.
         """
         await self.journal.catch_up()
         history = self.journal.history
@@ -396,7 +492,11 @@ class Pass:
 
 
 def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -> RoomQuestion:
-    """Return the debate without the guesses that people have replaced in confidence, and the replies to those."""
+    """Return the question without the twins' guesses that their people have since corrected in private.
+
+    A guess is a twin's labelled prediction of its person's answer. A corrected one stays visible in the room, but must
+    not mislead the mediator. Twins' replies to it are dropped too.
+    """
     guesses = [said for said in question.messages if said.kind == "guess"]
     replaced = {guess.id for guess in guesses if conversation.find_open_guess(guess.person) is None}
     kept = [said for said in question.messages if not (said.by_twin and replaced & {said.id, said.replies_to})]
@@ -404,7 +504,11 @@ def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -
 
 
 def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
-    """Return a resolution that people have seen with all that they saw beside it. Only its dissent may be new."""
+    """If a proposal makes the same decision as a version posted earlier, return that version with any new dissent.
+
+    People's agreements name only the decision (the `resolution`), so the explanation that they read beside it must not
+    change under them. A proposal with a new decision is returned unchanged.
+    """
     for version in reversed(debate.versions):
         if version.resolution.id == proposal.resolution.id:
             return version.replace(dissent=proposal.dissent or version.dissent)
@@ -412,7 +516,11 @@ def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
 
 
 def _list_noted(debate: Debate) -> list[str]:
-    """Return whose notes the mediator reads: those who were drawn, wrote their own, or are against the proposal."""
+    """Return the IDs of the people whose confidential notes go into the mediator's prompt.
+
+    With up to `MAX_HEARD` participants, that is everybody. In a larger room, it is a random sample, up to `MAX_HEARD`
+    people whose twins oppose the proposal, and all who wrote their note themselves.
+    """
     drawn = draw_heard(debate.history)
     opposed = [person for person, verdict in debate.verdicts.items() if verdict.is_against or verdict.vetoes]
     seated = debate.config.question.participants

@@ -1,4 +1,13 @@
-"""The check: nothing that the mediator wrote in sight of the notes reaches a person before it has passed this."""
+"""The check of the mediator's text, for leaks and for broken limits, before any person sees it.
+
+The mediator reads confidential notes, so what it writes could give a secret away. Each twin therefore gives its verdict
+on the text, and *strikes* (rejects) the lines that misstate or expose its person. Code also strikes lines that copy
+confidential wording. A struck line of the explanation is simply removed. If a line of the decision itself is struck, or
+the decision is vetoed, the mediator gets a `Setback` that says what to revise.
+
+Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` calls. The twin's side is `Twin.judge` in
+`actors/twin.py`, and then `actors/representing/judging/judge.py`.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -18,13 +27,16 @@ from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, V
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
-"""So many words in a row, or a whole shorter entry, count as copied."""
+"""A line copies a confidential text if it has this many of its words in a row, or all of a shorter profile entry."""
 _SHORT_ANSWER_WORDS = 12
-"""An answer to the mediator of at most so many words, such as a place or a day, is there to be used."""
+"""The mediator may repeat an answer to its own question, such as a place or a day, of up to this many words."""
 
 
 class TwinsAbsent(Exception):
-    """The twins of these `people` could not check a text that was written in sight of their secrets."""
+    """The twins of these `people` failed to check a text for leaks, although the mediator had read their secrets.
+
+    The text must be discarded, and written again without those people's confidential information.
+    """
 
     def __init__(self, people: Collection[str]) -> None:
         self.people = people
@@ -32,13 +44,14 @@ class TwinsAbsent(Exception):
 
 @dataclass(frozen=True)
 class CheckedMove:
-    """What is left of the mediator's move after the check.
+    """What remains of the mediator's proposal and private questions after the twins and code have checked them.
 
     Attributes:
-        proposal: Without the struck lines of its explanation. None if there was none, or its decision was struck.
-        questions: Those to people that are new, and that nobody struck.
-        responses: By person ID.
-        setback: Set if the mediator has to revise.
+        proposal: The proposal, without the lines of its explanation that were struck (rejected). None if the mediator
+            proposed nothing, or a line of the decision itself was struck.
+        questions: The private questions to people that were neither struck nor asked before.
+        responses: Each twin's response, with its verdicts, by person ID.
+        setback: Why the text failed, so that the mediator has to revise it. None if it passed.
     """
 
     proposal: Proposal | None
@@ -48,7 +61,12 @@ class CheckedMove:
 
 
 def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may_strike: bool = False) -> DraftToJudge:
-    """Return a proposal, if any, and private questions to other members, in the form that a twin judges."""
+    """Package a proposal, if there is one, and the mediator's private questions as a request for a twin to judge.
+
+    Args:
+        questions: What the mediator wants to ask people other than this twin's own person.
+        may_strike: Let the twin reject lines that misstate or expose its person, as no person has seen them yet.
+    """
     if proposal is None:
         return DraftToJudge(words=tuple(questions), is_proposal=True, may_strike=may_strike)
     words = (*split_lines(proposal.explain()), *questions)
@@ -57,13 +75,18 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
-    """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
+    """Ask one person's twin to judge a draft, and return its response without storing it.
+
+    The draft is extended with what the person has told the mediator in private and, if the twin may strike lines, with
+    its own confidential notes, so that it can recognise a leak. If the twin fails, the response has `llm_failure` set
+    and keeps any earlier verdict on the same decision, so that no veto is lost.
+    """
     heard = debate.list_heard(person) if draft.may_strike else ()
     draft = draft.replace(confided=list_told(debate, person), heard=heard)
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
     unknown = TwinVerdicts(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
-    # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.
-    # The proposal to keep the lines restates them, so they must not stand in its way.
+    # Earlier decisions still occupy the person's time, except the lines of the plan that this proposal would end.
+    # "Keep it as it is" restates the disputed lines, so those are freed, or it would clash with its own bookings.
     asked = debate.question
     is_keeping = any(option.keeps_plan for option in draft.options)
     question = asked if is_keeping else asked.with_ends(id for option in draft.options for id in option.ends)
@@ -72,7 +95,14 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftT
 
 
 def require_llm(failures: Iterable[LlmFailure | None]) -> None:
-    """Raise LlmUnavailable if a twin has failed because the LLM is down, or because the pass's budget is spent."""
+    """Raise if any of the twins' `failures` is an LLM outage or a spent budget, which stops the whole debate.
+
+    Other failures concern only one twin, and are ignored here.
+
+    Raises:
+        LlmUnavailable: A twin got no answer because the LLM is down.
+        LlmOverBudget: The LLM budget ran out before every twin had answered.
+    """
     found = set(failures)
     if "unavailable" in found:
         raise LlmUnavailable("A twin got no answer from the LLM.")
@@ -83,11 +113,17 @@ def require_llm(failures: Iterable[LlmFailure | None]) -> None:
 async def _ask_all(
     debate: Debate, twins: Panel, briefing: Briefing, drafts: Mapping[str, DraftToJudge]
 ) -> dict[str, ResponseToDraft]:
-    """Have each twin check its draft. Raises LlmUnavailable, or TwinsAbsent."""
+    """Have the twins judge their `drafts` in parallel, and return their responses. Both are by person ID.
+
+    Raises:
+        LlmUnavailable: The LLM is down, or the budget is spent.
+        TwinsAbsent: A twin failed twice, and the mediator's input (`briefing`) had secrets of its person.
+    """
 
     async def ask(person: str) -> ResponseToDraft:
+        """Ask one twin to judge its draft. Retry once after a failure that is no outage or spent budget."""
         response = await ask_for_check(debate, twins, person, drafts[person])
-        if response.check.llm_failure == "failed":  # One more call costs less than a new text and all its checks.
+        if response.check.llm_failure == "failed":  # A retry is cheaper than a new text that all must check.
             return await ask_for_check(debate, twins, person, drafts[person])
         return response
 
@@ -102,14 +138,20 @@ async def _ask_all(
 async def review_move(
     debate: Debate, twins: Panel, briefing: Briefing, move: Move, absent: Collection[str]
 ) -> CheckedMove:
-    """Have every twin, and then code, check a proposal and the questions to people.
+    """Check the mediator's proposal and private questions for leaks and vetoes, and return what may be shown.
+
+    Each twin judges the proposal, and strikes (rejects) lines that misstate or expose its person. Code then strikes
+    lines that copy confidential wording. Struck questions and struck lines of the explanation are dropped. The result
+    has a `setback`, the reason to revise, if the decision itself is struck or impossible, or if nothing is left.
 
     Args:
-        absent: The people of whose limits the mediator is to learn nothing.
+        briefing: The input from which the mediator wrote.
+        move: The mediator's output.
+        absent: The IDs of the people whose limits the setback must not reveal to the mediator.
 
     Raises:
         LlmUnavailable: The LLM is down, or the budget is spent.
-        TwinsAbsent: A twin that has told the mediator something in confidence could not check.
+        TwinsAbsent: A twin could not check the text, although the mediator had read secrets of its person.
     """
     question = briefing.question
     drafts = {}
@@ -154,9 +196,11 @@ async def review_move(
 def find_setback(
     debate: Debate, proposal: Proposal, responses: Collection[ResponseToDraft], absent: Collection[str]
 ) -> Setback | None:
-    """Return what makes a proposal impossible, or None if nothing does.
+    """Return feedback for the mediator on why a proposal is impossible, or None if no veto or budget rules it out.
 
-    The mediator learns nothing of a limit that is in no note or belongs to somebody `absent`, nor whose veto that was.
+    The feedback lists the vetoed lines, any exceeded budget, and the broken limits that twins have passed on to the
+    mediator. For any other limit, and for all limits of the `absent` people, the mediator learns only which line is
+    impossible, and neither why nor for whom.
     """
     lines = dict(enumerate(debate.config.question.list_lines(proposal.resolution), 1))
     numbers: set[int] = set()
@@ -177,12 +221,12 @@ def find_setback(
 
 
 def _word_question(asked: PrivateQuestion) -> str:
-    """Return all that a person would read of a question, as one line."""
+    """Return the mediator's private question as one line, with any sentence that it asks permission to share."""
     return " ".join(f"{asked.text} {asked.sentence}".split())
 
 
 def _remove_lines(markdown: str, struck: Collection[str]) -> str:
-    """Return a text without the struck lines, and without the headings that this leaves empty."""
+    """Return Markdown without the lines in `struck`, and without any heading that has no text directly under it."""
     kept: list[str] = []
     has_content = False
     for line in reversed(markdown.splitlines()):
@@ -195,9 +239,15 @@ def _remove_lines(markdown: str, struck: Collection[str]) -> str:
 
 
 def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reader: str | None = None) -> list[str]:
-    """Return the lines that copy words which are confidential, and which nothing public has.
+    """Return those of the mediator's `lines` that copy wording from a confidential note or a private message.
 
-    The words of a safety rule count only in a line that names its person. Those of the `reader` do not count.
+    A line copies a text if it has six of its words in a row, or all of a shorter profile entry. These do not count:
+
+    - Words that are public anyway, such as those of the question, the debate or an earlier proposal.
+    - A short answer to the mediator's own question, and anything under six words that a person typed.
+    - A hard limit on food or access, unless the line names its person. With "No peanuts" in Ana's note, "No peanuts in
+      any dish" passes, but "No peanuts, for Ana" does not.
+    - The secrets of the `reader`, the one person who will see the lines, if there is one.
     """
     question = briefing.question
     project = briefing.project
@@ -234,15 +284,16 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
 
 
 def _names(line: str, question: RoomQuestion, person: str) -> bool:
-    """Return whether a word of the line begins with a part of a person's name, as "Ana's" and "Anas" do."""
+    """Return whether a line mentions a person: one of its words starts with a part of their name, as "Ana's" does."""
     parts = tuple(split_words(question.get_name(person)))
     return any(word.startswith(parts) for word in split_words(line))
 
 
 def _list_phrases(text: str) -> list[str]:
-    """Return every run of `_COPIED_WORDS` words in a text, or all of a shorter text, with a space at each end.
+    """Return every run of six consecutive words in a text, or the whole text if it has two to five words.
 
-    A single word is no phrase: it would strike every line that has it.
+    Each phrase is normalised, and has a space at both ends so that `in` matches whole words only. A text of one word
+    gives no phrase, since too many harmless lines would contain it.
     """
     words = split_words(text)
     starts = range(max(1, len(words) - _COPIED_WORDS + 1))

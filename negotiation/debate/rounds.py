@@ -1,6 +1,12 @@
-"""One round of a debate: all that follows from the input since the last.
+"""One round of a debate: bring the proposal and the twins' verdicts up to date with new input, and count.
 
-changed twins check again -> a pass, if one is due -> count -> if it closes, checks on the latest limits
+    twins with changed profiles judge again -> a pass, if one is due -> count -> before closing, renew stale verdicts
+
+A round follows any input, such as an agreement, and often needs no LLM. A *pass* is the expensive part: one run of the
+debate, in which twins speak and the mediator writes a proposal. To *check* a proposal is to give a verdict on it.
+
+`Room._decide` in `negotiation/room.py` calls `DebateRound.decide`. Beside this file, `schedule.py` says when a pass is
+due, `passes.py` holds it, `count.py` counts, and `state.py` derives the `Debate` from the room's events.
 """
 
 from collections.abc import Collection, Iterable
@@ -27,15 +33,20 @@ from parley.rooms.proposals import announce
 from parley.rooms.results import Result
 
 _SOON = timedelta(minutes=3)
+"""If a pass starts within this time, twins with changed profiles wait for it instead of judging twice."""
 
 
 @dataclass(frozen=True)
 class DebateRound:
-    """Decides the journal's current round.
+    """Runs one round of a debate: all the work that follows from the room's input since the previous round.
 
     Attributes:
+        journal: The room's event stream.
+        twins: Calls the participants' twins, with time limits.
         members: The IDs of the people who have access to the room.
-        mediator: None if the server has lost its LLM. Every pass then fails.
+        chat: Builds the group chat in which twins take turns.
+        mediator: Writes the proposals. None if the server no longer has an LLM, and every attempt to propose then
+            fails.
     """
 
     journal: RoomJournal
@@ -46,15 +57,23 @@ class DebateRound:
 
     @property
     def _debate(self) -> Debate:
+        """The debate's current state, computed anew from the room's events on each access."""
         return Debate(self.journal.history)
 
     async def decide(self) -> RoundEnd:
-        """Bring the proposal and the twins' verdicts up to date, and count. Raises RoundSuperseded."""
+        """Update the proposal and the twins' verdicts, count, and return the result with any reason to close the room.
+
+        If the result would close the room, twins whose verdicts may predate a new hard limit or project decision judge
+        again first, up to `MAX_RENEWALS` times. The caller stores the result.
+
+        Raises:
+            RoundSuperseded: New input has made the round obsolete.
+        """
         debate = self._debate
         present = self.twins.list_present(debate.config.veto_holders)
         pass_at = find_next_pass(debate)
         is_pass_near = is_pass_due(debate) or (pass_at and pass_at <= self.journal.clock.now() + _SOON)
-        if not is_pass_near:  # A pass has everything checked anyway.
+        if not is_pass_near:  # In a pass, these twins judge the proposal anyway.
             await self._check_changed()
         await self._hold_passes()
 
@@ -69,7 +88,11 @@ class DebateRound:
         return self._count()
 
     async def _hold_passes(self) -> None:
-        """Hold a pass if one is due. If its payer's budget is spent, somebody else's may follow."""
+        """Hold passes (runs of the debate, in which the mediator proposes) for as long as one is due.
+
+        That is usually one at most. But a pass is charged to the LLM budget of the person who caused it, and if that is
+        spent, another may follow for somebody else's input.
+        """
         while is_pass_due(self._debate):
             config = self._debate.config
             if self.mediator is None:
@@ -78,26 +101,34 @@ class DebateRound:
 
             team = self.chat(self.twins.list_present(config.question.participants))
             outcome = await Pass(self.journal, self.twins, team, self.mediator, find_payer(self._debate)).hold()
-            if outcome in ("failed", "over_budget") and self._debate.proposal:  # That stands, and may be adopted.
+            # The earlier proposal still stands and may be adopted, so its verdicts must be current.
+            if outcome in ("failed", "over_budget") and self._debate.proposal:
                 await self._check_changed()
 
     async def _check_changed(self) -> None:
-        """Have each twin check the proposal that has yet to do so with all that it knows, at its person's expense."""
+        """Get a new verdict on the proposal from each twin whose person's profile has changed since its last one.
+
+        A twin whose verdict is missing or has failed is asked too. Each call is charged to its person's LLM budget.
+        """
         debate = self._debate
         changed = filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders))
         await self._check_again(changed, each_pays=True)
 
     async def _check_again(self, people: Iterable[str], *, each_pays: bool = False) -> None:
-        """Have these people's twins check the proposal again, and post a blocked one if nothing blocks it any more.
+        """Have these people's twins judge the current proposal again, and store their verdicts.
+
+        If a veto had kept the proposal from being posted, and no veto remains, the proposal is posted now.
 
         Args:
-            each_pays: Each pays for their own twin, instead of the opener. If they cannot, its last check stands.
+            each_pays: Charge each twin's call to its own person's LLM budget, instead of the room opener's. If that
+                budget is spent, the twin's previous verdict stands.
         """
         debate = self._debate
         if debate.checked is None:
             return
 
         async def ask(person: str) -> None:
+            """Get one twin's new verdict and store it, unless its person had to pay and their LLM budget is spent."""
             with charge_to(person if each_pays else None):
                 response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
             if not (each_pays and response.check.llm_failure == "over_budget"):
@@ -111,12 +142,19 @@ class DebateRound:
             await self.journal.write(ProposalMade(proposal=after.blocked), post)
 
     async def _is_outdated(self, person: str) -> bool:
-        """Return whether there is a proposal, and a twin's verdict on it may lack a hard limit."""
+        """Return whether a twin's verdict on the proposal is missing, or predates a new hard limit or project decision.
+
+        It is False if there is no proposal.
+        """
         debate = self._debate
         return debate.checked is not None and await self.twins.is_outdated(person, debate.get_check(person))
 
     def _count(self) -> RoundEnd:
-        """Count the debate as it stands, and adopt its proposal if that closes the room."""
+        """Count the debate as it stands, and return the result with the reason to close the room, if there is one.
+
+        If the room closes and the proposal wins, the result adopts it. The return value then also lists who answered,
+        who agreed in person and whose twins agreed for them, and what twins should learn from that. Nothing is stored.
+        """
         debate = self._debate
         result = count_debate(debate, self.members)
         closed_by = self._find_close_reason(debate, result)
@@ -136,7 +174,11 @@ class DebateRound:
         return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed, settled)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
-        """Return why the room closes now, if it does. It never does by itself before a pass, or under review."""
+        """Return why the room closes now, or None if it stays open.
+
+        The organiser and the deadline can close it at any stage. It does not close by itself while the mediator is due
+        to respond to new input, or while a planner (an outside program) has yet to put its proposal to the people.
+        """
         reason = find_close_reason(debate.history, result, has_all_answers=is_agreed(debate, self.members))
         if reason in ("twins", "answered") and (debate.config.is_under_review or find_next_pass(debate)):
             return None
