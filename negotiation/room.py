@@ -120,7 +120,7 @@ class Room:
         try:
             await self._write_opening()
             await unseat_erased(self._journal)
-            await self._settle()
+            await self._run_rounds()
             await self._journal.close()
         finally:
             heartbeat.cancel()
@@ -140,7 +140,7 @@ class Room:
         if self._history.opening != self._config:
             raise RequestError("This room was opened with a different configuration.", 409, "Use another room ID.")
 
-    async def _settle(self) -> None:
+    async def _run_rounds(self) -> None:
         """Run rounds until the stored result and summary cover all input, and schedule the room's next wake-up.
 
         A round is one cycle of asking the twins and counting. One that new input makes obsolete is abandoned for

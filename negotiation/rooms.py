@@ -66,7 +66,7 @@ class SubmissionReceipt:
 
 
 async def _start_nothing(room: str) -> None:
-    pass
+    """Do nothing. This is the default `start` of `Rooms`, for callers that leave running the room to other code."""
 
 
 class Rooms:
@@ -245,19 +245,19 @@ class Rooms:
         posted = self._build_posted_reason(history, given)
         original = None if key or posted else find_original(history, submission)
         if original:
-            return _write_receipt(original, submission)
+            return _build_receipt(original, submission)
 
         events = build_input_events(history, submission, self._clock, key=key)
         if not events:
             return SubmissionReceipt(submission)
 
         learned = await self._learn(history, given)
-        released = await self._release(history, submission, events[-1])
+        released = await self._build_departure_events(history, submission, events[-1])
         # The twin learns the vote after its posted reason. The order keeps it from overruling a limit stated there.
         ordered = [*events, *posted, *learned, *released]
         await self._append(ordered)
         await self._start(room)
-        return _write_receipt(events[-1], submission)
+        return _build_receipt(events[-1], submission)
 
     async def _seat(self, room: str, command: TakeSeat) -> SubmissionReceipt:
         """Add a person to a room's participants, and store any vote or agreement of theirs in the same transaction.
@@ -275,10 +275,10 @@ class Rooms:
         if given:
             posted = self._build_posted_reason(history, given)
             if not posted and (original := command.find_cast(history, given)):
-                return _write_receipt(original, given.submission)
+                return _build_receipt(original, given.submission)
             try:
                 related += build_input_events(history, given.submission, self._clock)
-                receipt = _write_receipt(related[-1], given.submission)
+                receipt = _build_receipt(related[-1], given.submission)
             except RequestError:
                 if isinstance(given.submission, Agreed):
                     raise
@@ -297,13 +297,15 @@ class Rooms:
         """Store a note on what was done about a closed room's decision. Nothing is counted again."""
         new = build_follow_up(await self._read(room), event, self._clock)
         [stored] = await self._append([new])
-        return _write_receipt(stored)
+        return _build_receipt(stored)
 
     def _build_posted_reason(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events that post the reason for a vote as a comment. Empty unless the voter asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
 
-    async def _release(self, history: RoomHistory, submission: Submission, event: NewEvent) -> list[NewEvent]:
+    async def _build_departure_events(
+        self, history: RoomHistory, submission: Submission, event: NewEvent
+    ) -> list[NewEvent]:
         """Build the events that free a person who leaves a closed room from the meetings and tasks that it adopted.
 
         Empty unless `submission` says that somebody left or was removed, and the room is closed. `event` is the event
@@ -371,6 +373,6 @@ async def _retry_after_closing[T](attempt: Callable[[], Awaitable[T]]) -> T:
             return await attempt()
 
 
-def _write_receipt(event: NewEvent, submission: Submission | None = None) -> SubmissionReceipt:
+def _build_receipt(event: NewEvent, submission: Submission | None = None) -> SubmissionReceipt:
     """Build the result of `Rooms.submit` from the event that stores a submission."""
     return SubmissionReceipt(submission, str(event.id), event.occurred_at)

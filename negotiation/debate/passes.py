@@ -137,7 +137,7 @@ class Pass:
         await self.journal.write(PassStarted(payer=self.payer, read=self.twins.briefing.sources))
         try:
             with charge_to(self.payer):
-                outcome = await (self._review_plan() if self._debate.config.is_plan else self._negotiate())
+                outcome = await (self._check_planner_text() if self._debate.config.is_plan else self._negotiate())
         except LlmError as error:
             log.warning("a pass has failed: %s", error)
             outcome = error.failure
@@ -441,7 +441,7 @@ class Pass:
 
     # A planner's proposal
 
-    async def _review_plan(self) -> PassOutcome:
+    async def _check_planner_text(self) -> PassOutcome:
         """Run the pass for a proposal that a planner (an outside program) wrote, in place of the mediator.
 
         An LLM extracts the facts of a new text. The twins then judge it, and may object. They strike no lines, since
