@@ -9,6 +9,7 @@ Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` ca
 `actors/twin.py`, and then `actors/representing/judging/judge.py`.
 """
 
+import math
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -226,15 +227,17 @@ def _word_question(asked: PrivateQuestion) -> str:
 
 
 def _remove_lines(markdown: str, struck: Collection[str]) -> str:
-    """Return Markdown without the lines in `struck`, and without any heading that has no text directly under it."""
+    """Return Markdown without the lines in `struck`, and without any heading whose section is then empty."""
     kept: list[str] = []
-    has_content = False
+    next_level = 0.0  # of the following line: 1 for "#", 2 for "##", infinite for text, and 0 at the end
     for line in reversed(markdown.splitlines()):
-        is_heading = line.startswith("#")
-        if line in struck or (is_heading and not has_content):
+        level = len(line) - len(line.lstrip("#"))
+        is_empty_section = level > 0 and next_level <= level
+        if line in struck or is_empty_section:
             continue
         kept.append(line)
-        has_content = not is_heading and (has_content or bool(line.strip()))
+        if line.strip():
+            next_level = level or math.inf
     return "\n".join(reversed(kept)).strip()
 
 

@@ -211,6 +211,15 @@ async def test_struck_and_copied_lines_are_removed_with_their_empty_heading():
     assert debate.proposal.explanation == "### Reasons\n- It is near."
 
 
+async def test_a_heading_stays_as_long_as_a_section_below_it_has_text():
+    explanation = "## Why\n### Cost\n- It is cheap.\n## Dissent\n### Ben\n- He hates it."
+    mediator = ScriptedMediator([PIZZA.replace(explanation=explanation)])
+    debate = await DebateHarness(mediator, Debater("ana"), Debater("ben", strikes="hates")).run()
+
+    assert debate.proposal
+    assert debate.proposal.explanation == "## Why\n### Cost\n- It is cheap."
+
+
 async def test_a_struck_decision_is_shown_to_nobody():
     room = DebateHarness(ScriptedMediator([SUSHI]), Debater("ana", limits=("sushi",)), Debater("ben", strikes="sushi"))
     debate = await room.run("ana")
