@@ -3,10 +3,9 @@
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Protocol, runtime_checkable
 from uuid import uuid4
 
-from ingestion.connectors.base import Connector
+from ingestion.connectors.kinds import Connectors
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
 from parley.events.imports import CalendarCovered
@@ -16,15 +15,6 @@ from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
 
 _STALE_S = 6 * 3600  # since the last successful read, after which a failing calendar is stale
-LIVE_KINDS = frozenset({"ical", "caldav", "google_calendar"})
-
-
-@runtime_checkable
-class CalendarWriter(Protocol):
-    """A connector that can write to its calendar."""
-
-    async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
-        """Make the events written for `person` equal `events`, iCalendar texts by UID. Raises like `fetch`."""
 
 
 @dataclass(frozen=True)
@@ -40,15 +30,15 @@ class LiveCalendars:
     clock: Clock
     load_decisions: Callable[[str], Awaitable[Mapping[str, str]]]
 
-    async def sync[T](self, source: SourceConnection, connector: Connector, read: Callable[[], Awaitable[T]]) -> T:
+    async def sync[T](self, source: SourceConnection, connectors: Connectors, read: Callable[[], Awaitable[T]]) -> T:
         """Write the person's decisions to their calendar if they opted in, and then return the result of `read`.
 
         `read` runs even if writing raises. If it fails for good, or has failed for hours, the calendar is marked stale.
         """
         try:
-            if source.wanted.get("write_back") is True and isinstance(connector, CalendarWriter):
+            if source.wanted.get("write_back") is True:
                 decisions = await self.load_decisions(source.person)
-                await connector.write(source.wanted | source.secret, source.person, decisions)
+                await connectors.write(source.kind, source.wanted | source.secret, source.person, decisions)
         finally:
             result = await self._read(source, read)
         return result
@@ -64,6 +54,12 @@ class LiveCalendars:
             if isinstance(error, RejectedInputError) or not is_recent:
                 await mark_stale(self.connections, self.journal, source, now)
             raise
+
+
+def is_live_calendar(source: SourceConnection, connectors: Connectors) -> bool:
+    """Return whether a connection is a calendar. If its plug-in is gone, that shows in the cursor of its last read."""
+    declared = connectors.kinds.get(source.kind)
+    return declared.is_calendar if declared else "read_at" in source.cursor
 
 
 async def mark_stale(connections: ConnectionStore, journal: Journal, source: SourceConnection, now: datetime) -> None:

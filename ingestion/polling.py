@@ -1,9 +1,10 @@
 """Poll a connector, storing its files as an upload in the same transaction as its cursor."""
 
-from collections.abc import Mapping
+from functools import partial
 
-from ingestion.connectors.base import Connector, FetchResult
-from ingestion.live_calendars import LIVE_KINDS, LiveCalendars
+from ingestion.connectors.base import FetchResult
+from ingestion.connectors.kinds import Connectors
+from ingestion.live_calendars import LiveCalendars, is_live_calendar
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, JobOutcome
 from memory.files.references import StorageFull
@@ -20,13 +21,13 @@ _MAX_BATCHES = 200
 
 
 class ConnectorPoller:
-    """Runs polling jobs, given the connectors by kind. What they fetch becomes uploads with this `reading`."""
+    """Runs polling jobs. What they fetch becomes uploads with this `reading`."""
 
     def __init__(
         self,
         connections: ConnectionStore,
         documents: DocumentStore,
-        connectors: Mapping[str, Connector],
+        connectors: Connectors,
         calendars: LiveCalendars | None = None,
         reading: ReadingChoice = READ_ALL,
     ) -> None:
@@ -47,9 +48,9 @@ class ConnectorPoller:
 
         with bind_scope(twin=name.person):
             try:
-                if self._calendars and name.kind in LIVE_KINDS:
-                    connector = self._connectors[name.kind]
-                    return await self._calendars.sync(connection, connector, lambda: self._fetch_batches(connection))
+                if self._calendars and is_live_calendar(connection, self._connectors):
+                    read = partial(self._fetch_batches, connection)
+                    return await self._calendars.sync(connection, self._connectors, read)
                 return await self._fetch_batches(connection)
             except (RejectedInputError, StorageFull) as rejection:
                 await self._connections.record_failure(name, rejection.code, rejection.describe())
@@ -62,12 +63,11 @@ class ConnectorPoller:
 
     async def _fetch_batches(self, connection: SourceConnection) -> JobOutcome:
         """Fetch and store batches up to the limit of one poll, until none is left or the connection has changed."""
-        connector = self._connectors[connection.kind]
         cursor = connection.cursor
         config = {**connection.wanted, **connection.secret}
 
         for batch in range(1, _MAX_BATCHES + 1):
-            fetched = await connector.fetch(config, cursor)
+            fetched = await self._connectors.fetch(connection.kind, config, cursor)
             is_last = not fetched.more or batch == _MAX_BATCHES
             is_current = await self._store_batch(connection, fetched, is_last=is_last)
             cursor = fetched.cursor

@@ -25,7 +25,7 @@ EXEMPT = {
     "take_question": "It needs an LLM, reads what `get_opening` does, and writes two events.",
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
-    "start_google_consent": "It needs a client of Google's, and builds a URL.",
+    "start_source_consent": "It needs a client of Google's, and builds a URL.",
     "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
     "confirm_email_address": "It needs a mailed token, which it finds by its index.",
     "unsubscribe": "It needs a mailed token, which it finds by its index.",

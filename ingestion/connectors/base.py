@@ -1,16 +1,26 @@
-"""The connector interface and helpers shared by its implementations."""
+"""What a kind of live source implements: a `ConnectorKind` that declares it, and a `Connector` that fetches from it.
+
+A kind is a plug-in. Its entry point, in the group `parley.connectors`, names the declaration. The page draws the form,
+and Parley keeps the secrets, schedules the polls and imports the files. See docs/how-to/write-a-plugin.md.
+"""
 
 import asyncio
+import json
 import logging
-from collections.abc import Awaitable, Mapping
+from abc import ABC, abstractmethod
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, Protocol
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
+from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 from parley.invalid_input import describe_invalid_input
 from parley.records import Value
+from parley.settings.groups import CIDR_LIST_PATTERN
 
 
 class FetchedFile(Value):
@@ -23,7 +33,7 @@ class FetchedFile(Value):
 
 
 class FetchResult(Value):
-    """One batch of files. Store them in the same transaction as the cursor.
+    """One batch of files, which Parley stores in the same transaction as the cursor.
 
     Attributes:
         cursor: Connector-specific position after these files.
@@ -35,29 +45,133 @@ class FetchResult(Value):
     more: bool = False
 
 
-class Connector(Protocol):
-    """A client for one kind of remote source. `config` is a connection's settings, including secrets."""
+class ConnectorConfig(BaseModel):
+    """Base class of the forms that people fill in to connect a source. Strips strings and forbids unknown fields.
 
-    @property
-    def kind(self) -> str:
-        """The connector's key in `CONNECTOR_KINDS`."""
+    The first field is the connection's name, which is shown. A `SecretStr` is stored apart, and is never returned or
+    exported. Fields are texts, numbers, flags, `Literal` choices or lists of texts. The page uses a field's `title` as
+    its label, its `description` as its hint and its first example as its placeholder. It leaves out a field with
+    `json_schema_extra={"x-hidden": True}`.
+    """
 
-    def validate(self, config: Mapping[str, Any]) -> None:
-        """Check a connection without network access, raising `RejectedInputError` if it is unusable."""
+    model_config = ConfigDict(frozen=True, extra="forbid", str_strip_whitespace=True, hide_input_in_errors=True)
 
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
-        """Fetch what is new since `cursor`, which is empty on the first call.
+
+class ConnectorSettings(BaseModel):
+    """Base class of what the operator sets for a kind, as PARLEY_CONNECTORS__<KIND>__<FIELD>.
+
+    Nobody can connect the kind until they are valid, so a field without a default is a step of its set-up.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid", hide_input_in_errors=True)
+
+    networks: str = Field(default="", pattern=CIDR_LIST_PATTERN, description="Private networks that it may reach")
+
+
+class Connector[C: ConnectorConfig, S: ConnectorSettings](ABC):
+    """Fetches files from one kind of source, whose form is `C` and whose settings are `S`.
+
+    Parley builds one for each call, in any of its processes. Whatever must last belongs in the cursor.
+    """
+
+    def __init__(self, settings: S, host: ConnectorHost) -> None:
+        self.settings = settings
+        self.host = host
+
+    def validate(self, config: C) -> None:  # noqa: B027  Most forms check all that can be checked.
+        """Check a new connection without network access, and raise `RejectedInputError` if it is unusable."""
+
+    @abstractmethod
+    async def fetch(self, config: C, cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch what is new since `cursor`, which is empty on the first call. After a crash, a cursor is given again.
+
+        The person reads an error's message, so it must say what to do, and quote no secret.
 
         Raises:
-            RejectedInputError: For a permanent failure.
-            IngestionError: For a temporary one, with `retry_after_s` in its context if the service gave one.
+            RejectedInputError: For a failure that a retry cannot mend, such as `access_error`.
+            IngestionError: For a temporary one, from `retryable_error`.
+        """
+
+    async def write(self, config: C, person: str, events: Mapping[str, str]) -> None:  # noqa: B027
+        """Make the calendar events written for `person` equal `events`, iCalendar texts by UID. Raises like `fetch`.
+
+        It is called before each poll of a calendar whose form has a flag `write_back`, if the person has set that.
         """
 
 
-class ConnectorConfig(BaseModel):
-    """Base class of connection settings. Strips strings and forbids unknown fields."""
+class ConsentFlow(Protocol):
+    """One run of an OAuth authorization code flow, by which a person grants access on the service's own page.
 
-    model_config = ConfigDict(frozen=True, extra="forbid", str_strip_whitespace=True, hide_input_in_errors=True)
+    It is built for each of its two steps, from the kind's settings, the redirect URI and a PKCE verifier (RFC 7636).
+    """
+
+    def build_url(self, state: str) -> str:
+        """Return the URL of the service's consent screen, with `state` in its query."""
+        ...
+
+    def redeem(self, code: str) -> Mapping[str, str]:
+        """Exchange the code that the person returns with for secret fields of the form. It runs in a thread.
+
+        Raises:
+            RequestError: The service refused (422) or cannot be reached (503).
+        """
+        ...
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectorKind:
+    """A kind of live source as a plug-in. Connections are stored under its entry point's name, so that must not change.
+
+    Every API process imports it. If the connector needs an SDK, put it in another module, and give it as
+    "module:Class". It is then imported on first use.
+
+    Attributes:
+        title: Its name for people, such as "Calendar link".
+        description: A sentence above the form, which tells the person what Parley will read.
+        export_hint: How to get the same data as a file, if one can.
+        connector: A `Connector` class, or a function that takes the same arguments.
+        consent: A `ConsentFlow` class, if the secrets come from OAuth. Hide those fields in the form.
+        every_s: The default seconds between polls. With None, it is fetched once, and again on request.
+        is_calendar: Whether it shows when its person is free, which no longer holds once it cannot be read. Its
+            connector returns the result of `ingestion.connectors.calendars.build_snapshot`.
+        setup: What the operator does to get the values of `settings`, in sentences.
+        extra: For Parley's own kinds, the key in `parley.extras.EXTRAS` of their SDK.
+
+    Raises:
+        ValueError: The form has a field that is a model or an enum, or does not start with a public one.
+    """
+
+    title: str
+    description: str
+    export_hint: str | None = None
+    form: type[ConnectorConfig]
+    connector: Callable[[Any, ConnectorHost], Connector[Any, Any]] | str
+    consent: Callable[[Any, str, str], ConsentFlow] | str | None = None
+    every_s: int | None = None
+    is_calendar: bool = False
+    settings: type[ConnectorSettings] = ConnectorSettings
+    setup: tuple[str, ...] = ()
+    extra: str | None = None
+
+    def __post_init__(self) -> None:
+        """Refuse a form that could expose a secret: in a nested model, or as the connection's name."""
+        if "$defs" in self.schema or self.name_field in self.secrets:
+            raise ValueError(f"{self.form.__name__} must hold no model or enum, and its first field no secret.")
+
+    @cached_property
+    def schema(self) -> dict[str, Any]:
+        """The JSON schema of the form."""
+        return self.form.model_json_schema()
+
+    @property
+    def name_field(self) -> str:
+        """The field that names a connection."""
+        return next(iter(self.schema["properties"]))
+
+    @property
+    def secrets(self) -> set[str]:
+        """The fields that hold a `SecretStr`, which Pydantic marks as write-only. It may be optional, or in a list."""
+        return {name for name, field in self.schema["properties"].items() if '"writeOnly"' in json.dumps(field)}
 
 
 def parse_config[W: ConnectorConfig](model: type[W], config: Mapping[str, Any]) -> W:

@@ -13,15 +13,12 @@ from typing import Any, override
 import httpx
 from caldav.davclient import DAVClient, DAVResponse
 from caldav.elements import cdav, dav
-from pydantic import Field, SecretStr
 
-from ingestion.connectors.base import FetchResult, parse_config, retryable_error
-from ingestion.connectors.calendar_requests import parse_url, send_request
-from ingestion.connectors.calendars import LiveCalendarConfig, build_snapshot
+from ingestion.connectors.base import Connector, ConnectorSettings, FetchResult, retryable_error
+from ingestion.connectors.builtin import CalDavConfig
+from ingestion.connectors.calendars import build_snapshot
+from ingestion.connectors.host import ConnectorHost, parse_url
 from ingestion.parsers.base import RejectedInputError
-from parley.errors import IngestionError
-from parley.ports import Clock
-from parley.settings import CalendarSettings
 
 logging.getLogger("caldav").setLevel(logging.CRITICAL + 1)  # Even its errors quote URLs and events.
 
@@ -29,71 +26,45 @@ _COMPONENT = re.compile(r"(?ms)^BEGIN:(VEVENT|VTODO|VTIMEZONE)\r?$.*?(?:^END:\1|
 _SESSION_S = 300
 
 
-class CalDavConfig(LiveCalendarConfig):
-    """An account at `url`, which is a server's or a calendar's.
-
-    Attributes:
-        calendar: The display name of one calendar. Empty for all.
-        write_back: Whether to keep the person's decisions in that calendar.
-    """
-
-    username: str = Field(max_length=254, pattern=r"^[^:\r\n]+$")
-    password: SecretStr
-    calendar: str = Field(default="", max_length=254)
-    write_back: bool = Field(default=False, strict=True)
-
-
-class CalDavConnector:
+class CalDavConnector(Connector[CalDavConfig, ConnectorSettings]):
     """Reads events unexpanded, because servers disagree about recurrences."""
 
-    kind = "caldav"
-
-    def __init__(self, settings: CalendarSettings, clock: Clock) -> None:
-        self._settings = settings
-        self._clock = clock
-
-    def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the config is invalid. Plain HTTP needs a server with private networks."""
-        address = parse_url(parse_config(CalDavConfig, config).url.get_secret_value())
-        if address.scheme == "http" and not self._settings.networks:
+    @override
+    def validate(self, config: CalDavConfig) -> None:
+        """Raise `RejectedInputError` if the URL is invalid. Plain HTTP needs a server with private networks."""
+        address = parse_url(config.url.get_secret_value())
+        if address.scheme == "http" and not self.settings.networks:
             raise RejectedInputError("bad_connection", "The password would be sent unencrypted.", "Use https://.")
 
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: CalDavConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the chosen calendars as one file, or no file if nothing changed since `cursor`."""
-        params = parse_config(CalDavConfig, config)
-        components = await asyncio.to_thread(self._run, params, _read_components)
-        title = f"X-WR-CALNAME:{params.name} {params.username}"  # The parser finds the owner's address here.
+        components = await asyncio.to_thread(self._run, config, _read_components)
+        title = f"X-WR-CALNAME:{config.name} {config.username}"  # The parser finds the owner's address here.
         text = "\n".join(["BEGIN:VCALENDAR", "VERSION:2.0", title, *components, "END:VCALENDAR"])
-        return await asyncio.to_thread(build_snapshot, self.kind, params.name, text, cursor, self._clock.now())
+        return await asyncio.to_thread(build_snapshot, self.host.kind, config.name, text, cursor, self.host.clock.now())
 
-    async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
-        """Create, update and remove the calendar events of a person's decisions, if they opted in.
+    @override
+    async def write(self, config: CalDavConfig, person: str, events: Mapping[str, str]) -> None:
+        """Create, update and remove the calendar events of a person's decisions.
 
         Args:
-            config: The connection's settings, with the fields of `CalDavConfig`.
             events: iCalendar texts by UID. Events that were written for the person earlier and are not listed are
                 removed.
         """
-        params = parse_config(CalDavConfig, config)
-        if params.write_back:
-            await asyncio.to_thread(self._run, params, lambda calendars: _write_events(calendars, person, events))
+        await asyncio.to_thread(self._run, config, lambda calendars: _write_events(calendars, person, events))
 
     def _run[T](self, config: CalDavConfig, work: Callable[[list[Any]], T]) -> T:
-        """Connect, and run `work` on the chosen calendars. Blocks. The library's errors become retryable ones."""
-        try:
-            with closing(_GuardedDavClient(self._settings, config)) as client:
-                return work(_find_calendars(client, config.calendar))
-        except (RejectedInputError, IngestionError):
-            raise
-        except Exception as error:  # noqa: BLE001  The library raises many types, whose messages quote URLs.
-            raise retryable_error(f"The server's answer is not valid CalDAV ({type(error).__name__})") from None
+        """Connect, and run `work` on the chosen calendars. Blocks."""
+        with closing(_GuardedDavClient(self.host, config)) as client:
+            return work(_find_calendars(client, config.calendar))
 
 
 class _GuardedDavClient(DAVClient):
     """Sends all of the library's requests through the SSRF guard. Use it in a thread without an event loop."""
 
-    def __init__(self, settings: CalendarSettings, config: CalDavConfig) -> None:
-        self._settings = settings
+    def __init__(self, host: ConnectorHost, config: CalDavConfig) -> None:
+        self._host = host
         self._root = parse_url(config.url.get_secret_value())
         self._login = b64encode(f"{config.username}:{config.password.get_secret_value()}".encode()).decode()
         self._deadline = time.monotonic() + _SESSION_S
@@ -112,7 +83,7 @@ class _GuardedDavClient(DAVClient):
 
         sent = {"Content-Type": "text/xml", **(headers or {}), "Authorization": f"Basic {self._login}"}
         data = body.encode() if isinstance(body, str) else body
-        answer = asyncio.run(send_request(self._settings, method, parse_url(str(url), self._root), sent, data))
+        answer = asyncio.run(self._host.request(method, str(parse_url(str(url), self._root)), sent, data))
         if method in ("PROPFIND", "REPORT") and (answer.status != 207 or not answer.body):
             advice = "Use the CalDAV URL from your provider's settings."
             raise RejectedInputError("not_found", "There is no CalDAV server at this URL.", advice)

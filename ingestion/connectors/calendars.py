@@ -5,48 +5,32 @@ import hashlib
 import re
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, override
 from uuid import uuid4
 
-from pydantic import Field, SecretStr
-
-from ingestion.connectors.base import ConnectorConfig, FetchedFile, FetchResult, parse_config, retryable_error
-from ingestion.connectors.calendar_requests import parse_url, send_request
+from ingestion.connectors.base import Connector, ConnectorSettings, FetchedFile, FetchResult, retryable_error
+from ingestion.connectors.builtin import IcalConfig
+from ingestion.connectors.host import parse_url
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.ics import LIVE_HEADER, IcsParser
 from ingestion.parsers.documents.text import decode_text
-from parley.ports import Clock
 from parley.profile.calendars import derive_live_id
-from parley.settings import CalendarSettings
 
 
-class IcalConnector:
+class IcalConnector(Connector[IcalConfig, ConnectorSettings]):
     """Reads a published calendar over HTTP(S) or webcal."""
 
-    kind = "ical"
+    @override
+    def validate(self, config: IcalConfig) -> None:
+        """Raise `RejectedInputError` if the URL is invalid."""
+        parse_url(config.url.get_secret_value())
 
-    def __init__(self, settings: CalendarSettings, clock: Clock) -> None:
-        self._settings = settings
-        self._clock = clock
-
-    def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the name or the URL is invalid."""
-        parse_url(parse_config(LiveCalendarConfig, config).url.get_secret_value())
-
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: IcalConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the whole calendar, or no file if nothing changed since `cursor`."""
-        params = parse_config(LiveCalendarConfig, config)
-        address = parse_url(params.url.get_secret_value())
-        response = await send_request(self._settings, "GET", address, {"Accept": "text/calendar, */*"})
-        text, _ = decode_text(params.name, response.body)
-        return await asyncio.to_thread(build_snapshot, self.kind, params.name, text, cursor, self._clock.now())
-
-
-class LiveCalendarConfig(ConnectorConfig):
-    """A name such as "Work", which is shown and so cannot be a URL, and the secret URL."""
-
-    name: str = Field(max_length=100, pattern=r"^[^/\r\n]+$")
-    url: SecretStr
+        response = await self.host.request("GET", config.url.get_secret_value(), {"Accept": "text/calendar, */*"})
+        text, _ = decode_text(config.name, response.body)
+        return await asyncio.to_thread(build_snapshot, self.host.kind, config.name, text, cursor, self.host.clock.now())
 
 
 def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], now: datetime) -> FetchResult:

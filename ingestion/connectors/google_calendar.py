@@ -6,7 +6,7 @@ import re
 import time
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, override
 from uuid import uuid4
 
 import httplib2
@@ -15,22 +15,19 @@ from google.oauth2.credentials import Credentials
 from google_auth_httplib2 import AuthorizedHttp
 from googleapiclient.discovery import build
 from googleapiclient.errors import Error, HttpError
-from pydantic import Field, SecretStr
 
 from ingestion.connectors.base import (
-    ConnectorConfig,
+    Connector,
     FetchedFile,
     FetchResult,
     access_error,
-    parse_config,
     retryable_error,
     run_with_timeout,
     silence_loggers,
 )
+from ingestion.connectors.builtin import GoogleCalendarConfig, GoogleSettings
 from ingestion.parsers.base import ParseOptions, RejectedInputError
-from parley.ports import Clock
 from parley.profile.calendars import derive_live_id
-from parley.settings import GoogleSettings
 
 _REQUEST_TIMEOUT_S = 20.0
 _POLL_TIMEOUT_S = 120.0
@@ -50,47 +47,30 @@ _INSTANCE = re.compile(r"(?P<series>.+)_(?P<date>\d{8})(?:T(?P<time>\d{6})Z)?")
 _RETRYABLE_REASONS = ("rateLimitExceeded", "userRateLimitExceeded", "quotaExceeded", "backendError")
 
 
-class GoogleCalendarConfig(ConnectorConfig):
-    """A calendar ID (or "primary") and an OAuth refresh token with the scope calendar.readonly."""
-
-    calendar: str = Field(default="primary", min_length=1, max_length=254, pattern=r"^[!-.0-\[\]-~]+$")
-    refresh_token: SecretStr
-
-
 class _SyncTokenExpiredError(Exception):
     """The sync token is no longer valid."""
 
 
-class GoogleCalendarConnector:
+class GoogleCalendarConnector(Connector[GoogleCalendarConfig, GoogleSettings]):
     """Syncs a calendar incrementally, with a full sync every few days as the window moves.
 
     Recurring events arrive as single occurrences within the default `ParseOptions.window`.
     """
 
-    kind = "google_calendar"
-
-    def __init__(self, settings: GoogleSettings, clock: Clock) -> None:
-        self._settings = settings
-        self._clock = clock
-
-    def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the config is invalid."""
-        parse_config(GoogleCalendarConfig, config)
-
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: GoogleCalendarConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch one JSON file of events, or none if nothing changed since `cursor`."""
-        params = parse_config(GoogleCalendarConfig, config)
-        return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, params, dict(cursor)))
+        return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, config, dict(cursor)))
 
     def _sync(self, config: GoogleCalendarConfig, cursor: dict[str, Any]) -> FetchResult:
         """Fetch the changes since the cursor, or everything if that is due or its sync token has expired. Blocks."""
-        now = self._clock.now()
+        now = self.host.clock.now()
         deadline = time.monotonic() + _POLL_TIMEOUT_S
         token = None if self._needs_full_sync(cursor, now) else cursor["token"]
 
         http = self._build_http(config.refresh_token.get_secret_value())
         try:
-            sync = _Sync(http, self._settings.calendar_url, config.calendar, deadline)
+            sync = _Sync(http, self.settings.calendar_url, config.calendar, deadline)
             try:
                 if token:
                     return sync.fetch_changes(token, cursor | {"read_at": now.isoformat()})
@@ -108,16 +88,14 @@ class GoogleCalendarConnector:
 
     def _build_http(self, refresh_token: str) -> AuthorizedHttp:
         """Build a client that uses no proxy or redirect, so tokens reach only the configured URLs."""
-        settings = self._settings
-        assert settings.client_secret is not None
         http = httplib2.Http(timeout=_REQUEST_TIMEOUT_S, proxy_info=None)
         http.follow_redirects = False
         credentials = Credentials(
             token=None,
             refresh_token=refresh_token,
-            token_uri=settings.token_url,
-            client_id=settings.client_id,
-            client_secret=settings.client_secret.get_secret_value(),
+            token_uri=self.settings.token_url,
+            client_id=self.settings.client_id,
+            client_secret=self.settings.client_secret.get_secret_value(),
         )
         return AuthorizedHttp(credentials, http=http)
 
@@ -143,7 +121,7 @@ class _Sync:
         cursor = {"token": token, "synced": now.isoformat(), "read_at": now.isoformat(), "uids": uids}
 
         # Imports are keyed by content, so an unchanged calendar needs a file of its own after an outage.
-        origin = {"live_id": derive_live_id(GoogleCalendarConnector.kind, self._calendar), "fetch": uuid4().hex}
+        origin = {"live_id": derive_live_id("google_calendar", self._calendar), "fetch": uuid4().hex}
         return FetchResult(files=(self._build_file(head, items, {"whole": True, **window, **origin}),), cursor=cursor)
 
     def fetch_changes(self, token: str, cursor: dict[str, Any]) -> FetchResult:

@@ -4,8 +4,8 @@ from google_auth_oauthlib.flow import Flow
 from oauthlib.oauth2 import OAuth2Error
 
 from ingestion.connectors.base import silence_loggers
+from ingestion.connectors.builtin import GoogleSettings
 from parley.errors import RequestError
-from parley.settings import GoogleSettings
 
 _TIMEOUT_S = 20.0
 silence_loggers("google_auth_oauthlib", "requests_oauthlib", "oauthlib")
@@ -20,7 +20,7 @@ class GoogleConsent:
     def __init__(self, settings: GoogleSettings, redirect_uri: str, verifier: str) -> None:
         client = {
             "client_id": settings.client_id,
-            "client_secret": settings.client_secret and settings.client_secret.get_secret_value(),
+            "client_secret": settings.client_secret.get_secret_value(),
             "auth_uri": settings.consent_url,
             "token_uri": settings.token_url,
         }
@@ -36,8 +36,8 @@ class GoogleConsent:
         """Return the URL of the consent screen. Google issues a refresh token only if that screen is shown."""
         return self._flow.authorization_url(state=state, access_type="offline", prompt="consent")[0]
 
-    def redeem(self, code: str) -> str:
-        """Exchange an authorization code for a refresh token. Blocks.
+    def redeem(self, code: str) -> dict[str, str]:
+        """Exchange an authorization code for the form's `refresh_token`. Blocks.
 
         Raises:
             RequestError: Google refused (422) or cannot be reached (503).
@@ -47,9 +47,7 @@ class GoogleConsent:
                 session.trust_env = False  # No proxy, as for the connector.
                 token = self._flow.fetch_token(code=code, timeout=_TIMEOUT_S, include_client_id=True)
         except OAuth2Error as error:
-            advice = (
-                "The operator must check PARLEY_GOOGLE__CLIENT_SECRET." if error.error == "invalid_client" else _ADVICE
-            )
+            advice = "The operator must check the client's secret." if error.error == "invalid_client" else _ADVICE
             raise RequestError(f"Google refused the connection ({error.error}).", 422, advice) from None
         except Warning:  # oauthlib raises this if the granted scopes differ.
             raise RequestError("Google did not grant the requested access.", 422, _ADVICE) from None
@@ -58,4 +56,4 @@ class GoogleConsent:
 
         if not token.get("refresh_token"):
             raise RequestError("Google did not grant lasting access.", 422, _ADVICE)
-        return token["refresh_token"]
+        return {"refresh_token": token["refresh_token"]}

@@ -1,40 +1,38 @@
-"""The supported connector kinds and the validation of new connections."""
+"""Use the installed kinds of live source: say what each still needs, check a new connection, and fetch from one."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any, NoReturn
+import asyncio
+from collections.abc import Callable, Generator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from functools import cache
+from pkgutil import resolve_name
+from typing import Any
 
-from ingestion.connectors.base import Connector
+from pydantic import ValidationError
+
+from ingestion.connectors.base import (
+    Connector,
+    ConnectorConfig,
+    ConnectorKind,
+    ConnectorSettings,
+    ConsentFlow,
+    FetchResult,
+    parse_config,
+    retryable_error,
+)
+from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
-from parley.errors import RequestError
-from parley.extras import EXTRAS, format_install_hint, has_extra
+from parley.errors import IngestionError, RequestError
+from parley.extras import format_install_hint, has_extra
+from parley.invalid_input import describe_failure
+from parley.plugins import load_plugins
 from parley.settings import Settings
 
 
-@dataclass(frozen=True)
-class ConnectorKind:
-    """How connections of one kind are configured.
-
-    Attributes:
-        name_field: The config field that defaults to the connection's name.
-        secrets: Fields that are stored separately and never returned.
-        every_s: Default seconds between polls. None to fetch once.
-    """
-
-    name_field: str
-    secrets: frozenset[str] = frozenset()
-    every_s: int | None = None
-
-
-CONNECTOR_KINDS: Mapping[str, ConnectorKind] = {
-    "twitter": ConnectorKind("handle"),
-    "telegram": ConnectorKind("chat", frozenset({"session"}), every_s=300),
-    "google_calendar": ConnectorKind("calendar", frozenset({"refresh_token"}), every_s=900),
-    "ical": ConnectorKind("name", frozenset({"url"}), every_s=900),
-    "caldav": ConnectorKind("name", frozenset({"url", "password"}), every_s=300),
-    "website": ConnectorKind("address", every_s=86_400),
-    "linkedin": ConnectorKind("address"),
-}
+@cache
+def load_connector_kinds() -> Mapping[str, ConnectorKind]:
+    """Return the installed kinds by name. The first call imports their declarations, so it blocks."""
+    return load_plugins("parley.connectors", ConnectorKind)
 
 
 @dataclass(frozen=True)
@@ -46,75 +44,125 @@ class ConnectionSpec:
     every_s: int | None
 
 
-def validate_connection(
-    connectors: Mapping[str, Connector], kind: str, name: str, values: Mapping[str, Any], every_s: int | None
-) -> ConnectionSpec:
-    """Validate a new connection and separate its secrets from its other settings.
+@dataclass(frozen=True)
+class Connectors:
+    """The kinds of live source with one server's settings. Methods that are not async may block to import an SDK.
 
-    Args:
-        connectors: Connectors by kind.
-        values: Settings supplied by the user.
-        every_s: Seconds between polls, or None for the kind's default.
-
-    Raises:
-        RequestError: If the kind is unknown or its connector rejects the settings.
+    In all methods, `kind` is a key of `kinds`, and `values` are a connection's fields, including its secrets.
     """
-    if kind not in CONNECTOR_KINDS:
-        raise RequestError(
-            f"{kind!r} is not a supported source.", 404, f"Use one of {', '.join(sorted(CONNECTOR_KINDS))}."
+
+    settings: Settings
+    kinds: Mapping[str, ConnectorKind] = field(default_factory=load_connector_kinds)
+
+    def list_setup_steps(self, kind: str) -> list[str]:
+        """List what the operator must still do before people can connect this kind. No SDK is imported."""
+        declared = self.kinds[kind]
+        steps = [format_install_hint(declared.extra)] if declared.extra and not has_extra(declared.extra) else []
+        try:
+            self._read_settings(kind)
+        except ValidationError as error:
+            steps += declared.setup
+            for failure in error.errors():
+                variable = "__".join(map(str, ["PARLEY_CONNECTORS", kind, *failure["loc"]])).upper()
+                is_missing = failure["type"] == "missing"
+                steps.append(f"Set {variable}." if is_missing else f"Correct {variable}. {describe_failure(failure)}")
+        return [*steps, "Restart Parley."] if steps else []
+
+    def validate_connection(
+        self, kind: str, name: str, values: Mapping[str, Any], every_s: int | None
+    ) -> ConnectionSpec:
+        """Validate a new connection and separate its secrets from its other fields.
+
+        Args:
+            name: What the person calls it, which is also the default of the form's first field.
+            every_s: Seconds between polls, or None for the kind's default.
+
+        Raises:
+            RequestError: If the kind is unknown or not set up, or its connector rejects the values.
+        """
+        if kind not in self.kinds:
+            raise RequestError(f"{kind!r} is not a supported source.", 404, f"Use one of {', '.join(self.kinds)}.")
+
+        declared = self.kinds[kind]
+        values = {declared.name_field: name, **values}
+        if values.get("name", name) != name:
+            raise RequestError("The name is given in the path.", 422, "Leave out the field `name`.")
+        connector, config = self.open(kind, values)
+        connector.validate(config)
+
+        return ConnectionSpec(
+            wanted={key: value for key, value in values.items() if key not in declared.secrets},
+            secret={key: value for key, value in values.items() if key in declared.secrets},
+            every_s=every_s or declared.every_s,
         )
 
-    definition = CONNECTOR_KINDS[kind]
-    config = {definition.name_field: name, **values}
-    if config.get("name", name) != name:
-        raise RequestError("The name is given in the path.", 422, "Leave out the field `name`.")
-    connectors[kind].validate(config)
+    def open(self, kind: str, values: Mapping[str, Any]) -> tuple[Connector[Any, Any], ConnectorConfig]:
+        """Build a kind's connector, and fill in its form.
 
-    return ConnectionSpec(
-        wanted={key: value for key, value in config.items() if key not in definition.secrets},
-        secret={key: value for key, value in config.items() if key in definition.secrets},
-        every_s=every_s or definition.every_s,
-    )
+        Raises:
+            RejectedInputError: If the plug-in is gone, broken or not set up, or the values do not fit its form.
+        """
+        declared = self._require_ready(kind)
+        settings = self._read_settings(kind)
+        host = ConnectorHost(kind, self.settings.clock, settings.networks, self.settings.pause_scale)
+        return _build(declared.connector, settings, host), parse_config(declared.form, values)
+
+    def open_consent(self, kind: str, redirect_uri: str, verifier: str) -> ConsentFlow:
+        """Build a kind's OAuth flow. Raises `RequestError` if it has none, or is gone, broken or not set up."""
+        declared = self._require_ready(kind)
+        if declared.consent is None:
+            raise RequestError(f"{declared.title} is not connected by consent.", 422, "Give its fields in `wanted`.")
+        return _build(declared.consent, self._read_settings(kind), redirect_uri, verifier)
+
+    async def fetch(self, kind: str, values: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Call `Connector.fetch`. It raises only the two errors that are documented there."""
+        connector, config = await asyncio.to_thread(self.open, kind, values)
+        with _hide_unexpected_errors():
+            return await connector.fetch(config, cursor)
+
+    async def write(self, kind: str, values: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
+        """Call `Connector.write`. Raises like `fetch`."""
+        connector, config = await asyncio.to_thread(self.open, kind, values)
+        with _hide_unexpected_errors():
+            await connector.write(config, person, events)
+
+    def _require_ready(self, kind: str) -> ConnectorKind:
+        """Return a kind's declaration, or raise `RejectedInputError` with what would make it usable."""
+        if kind not in self.kinds:
+            problem = f"This server's plug-in for {kind} is missing or does not load."
+            raise RejectedInputError("not_configured", problem, "Tell the operator, or disconnect the source.")
+        if steps := self.list_setup_steps(kind):
+            advice = " ".join([*steps, "Or upload an export instead."])
+            raise RejectedInputError("not_configured", f"{self.kinds[kind].title} is not set up.", advice)
+        return self.kinds[kind]
+
+    def _read_settings(self, kind: str) -> ConnectorSettings:
+        """Validate the operator's settings for a kind. Raises `ValidationError`."""
+        given = self.settings.connectors.get(kind, {})
+        texts = {name: value.get_secret_value() for name, value in given.items()}
+        return self.kinds[kind].settings.model_validate(texts)
 
 
-def list_setup_steps(kind: str, settings: Settings) -> list[str]:
-    """List what the operator must do before a kind of source can be connected. No SDK is imported.
+def _build[T](target: Callable[..., T] | str, *args: object) -> T:
+    """Call a plug-in's class, importing it if it is given as "module:Class". Raises `RejectedInputError` on failure."""
+    try:
+        factory = resolve_name(target) if isinstance(target, str) else target
+        return factory(*args)
+    except (Exception, SystemExit) as error:  # noqa: BLE001  Its message may quote the operator's secrets.
+        cause = str(error) if isinstance(error, ImportError) else type(error).__name__
+        problem = f"This source's plug-in does not load ({cause})."
+        raise RejectedInputError("not_configured", problem, "Tell the operator.") from None
 
-    Args:
-        kind: The connector's kind, such as "google_calendar" or "telegram".
+
+@contextmanager
+def _hide_unexpected_errors() -> Generator[None]:
+    """Replace an undocumented error of a connector with a retryable one that names only its type.
+
+    Its message would be logged and shown, and an SDK's messages often quote a URL or a token.
     """
-    extra = kind.replace("_", "-")
-    steps = [format_install_hint(extra)] if extra in EXTRAS and not has_extra(extra) else []
-
-    if kind == "google_calendar" and not (settings.google.client_id and settings.google.client_secret):
-        steps += [
-            "In the Google Cloud console, enable the Calendar API and create an OAuth client for a web application.",
-            "Add the address of Parley's page as its redirect URI.",
-            "Set PARLEY_GOOGLE__CLIENT_ID and PARLEY_GOOGLE__CLIENT_SECRET.",
-        ]
-    elif kind == "telegram" and not (settings.telegram.api_id and settings.telegram.api_hash):
-        steps += [
-            "Create an application at my.telegram.org.",
-            "Set PARLEY_TELEGRAM__API_ID and PARLEY_TELEGRAM__API_HASH.",
-        ]
-    elif kind == "twitter" and not settings.twitter.bearer_token:
-        steps += ["Create a project with read access at developer.x.com.", "Set PARLEY_TWITTER__BEARER_TOKEN."]
-
-    return [*steps, "Restart Parley."] if steps else []
-
-
-@dataclass(frozen=True)
-class MissingConnector:
-    """Rejects every use of the source `kind` with the `steps` that set it up."""
-
-    kind: str
-    steps: list[str]
-
-    def validate(self, config: Mapping[str, Any]) -> NoReturn:
-        """Always raise `RejectedInputError`, with the steps that set the connector up."""
-        advice = " ".join([*self.steps, "Or upload an export instead."])
-        raise RejectedInputError("not_configured", f"The {self.kind} connector is not set up.", advice)
-
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> NoReturn:
-        """Always raise `RejectedInputError`, as the connector of this existing connection is no longer set up."""
-        self.validate(config)
+    try:
+        yield
+    except (RejectedInputError, IngestionError):
+        raise
+    except Exception as error:  # noqa: BLE001
+        raise retryable_error(f"The source could not be read ({type(error).__name__})") from None

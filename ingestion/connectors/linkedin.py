@@ -7,18 +7,26 @@ user is advised to upload their export.
 import hashlib
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, override
 
-from ingestion.connectors.base import FetchedFile, FetchResult, access_error, parse_config, retryable_error
+from ingestion.connectors.base import (
+    Connector,
+    ConnectorSettings,
+    FetchedFile,
+    FetchResult,
+    access_error,
+    retryable_error,
+)
+from ingestion.connectors.builtin import LinkedInConfig
+from ingestion.connectors.host import ConnectorHost
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
 from ingestion.connectors.web.crawl import CrawlLimits
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
-from ingestion.connectors.website import USER_AGENT, WebsiteConfig
+from ingestion.connectors.website import USER_AGENT
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from parley.errors import IngestionError
-from parley.settings import WebsiteSettings
 
 _EXPORT_ADVICE = (
     "Upload your export instead (LinkedIn: Settings > Data privacy > Get a copy of your data), "
@@ -28,22 +36,25 @@ _PROFILE = re.compile(r"(?:(?:https?://)?(?:\w{1,3}\.)?linkedin\.com/)?(?:in/)?(
 _MAX_REQUESTS = 3
 
 
-class LinkedInConnector:
+class LinkedInConnector(Connector[LinkedInConfig, ConnectorSettings]):
     """Fetches a profile anonymously. It is attributed to the user only if it has their name."""
 
-    kind = "linkedin"
-
-    def __init__(self, web: WebsiteSettings, base_url: str = "https://www.linkedin.com") -> None:
+    def __init__(
+        self, settings: ConnectorSettings, host: ConnectorHost, base_url: str = "https://www.linkedin.com"
+    ) -> None:
+        super().__init__(settings, host)
         self._base_url = base_url
         self._http_config = WebClientConfig(
-            AddressGuard.from_networks(web.networks), resolve, USER_AGENT, CrawlLimits.timeout_s
+            AddressGuard.from_networks(settings.networks), resolve, USER_AGENT, CrawlLimits.timeout_s
         )
 
-    def validate(self, config: Mapping[str, Any]) -> None:
+    @override
+    def validate(self, config: LinkedInConfig) -> None:
         """Raise `RejectedInputError` unless the address is a profile URL or name."""
         self._parse_address(config)
 
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: LinkedInConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the profile page, returning no file if its hash equals the one in `cursor`."""
         address = self._parse_address(config)
         try:
@@ -77,9 +88,9 @@ class LinkedInConnector:
             address = redirect
         raise RejectedInputError("not_found", "LinkedIn redirects too many times.", _EXPORT_ADVICE)
 
-    def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+    def _parse_address(self, config: LinkedInConfig) -> WebAddress:
         """Return the address of a connection's profile, or raise `RejectedInputError`."""
-        text = parse_config(WebsiteConfig, config).address
+        text = config.address
         match = _PROFILE.fullmatch(text)
         if match is None or (address := WebAddress.parse(f"{self._base_url}/in/{match[1]}")) is None:
             raise RejectedInputError(

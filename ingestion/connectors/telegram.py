@@ -8,9 +8,8 @@ from collections.abc import AsyncGenerator, Mapping
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address, ip_network
-from typing import Any
+from typing import Any, override
 
-from pydantic import Field, SecretStr
 from telethon import TelegramClient, errors, utils
 from telethon.errors.common import AuthKeyNotFound
 from telethon.helpers import add_surrogate, del_surrogate
@@ -19,19 +18,18 @@ from telethon.tl import types
 from telethon.tl.functions.contacts import ResolveUsernameRequest
 
 from ingestion.connectors.base import (
-    ConnectorConfig,
+    Connector,
     FetchedFile,
     FetchResult,
     access_error,
-    parse_config,
     retryable_error,
     run_with_timeout,
     silence_loggers,
 )
+from ingestion.connectors.builtin import TelegramConfig, TelegramSettings
+from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
-from parley.ports import Clock
-from parley.settings import TelegramSettings
 
 _REQUEST_TIMEOUT_S = 20
 _POLL_TIMEOUT_S = 120.0
@@ -67,42 +65,26 @@ _ACCESS_ERRORS = (
 )
 
 
-class TelegramConfig(ConnectorConfig):
-    """The settings of a Telegram connection.
-
-    Attributes:
-        chat: "@name", a t.me URL or a numeric chat ID.
-        session: A Telethon string session.
-        mine: Whether the session is the user's own account, which identifies their messages.
-    """
-
-    chat: str = Field(min_length=1, max_length=100, coerce_numbers_to_str=True)
-    session: SecretStr = SecretStr("")
-    mine: bool = False
-
-
-class TelegramConnector:
+class TelegramConnector(Connector[TelegramConfig, TelegramSettings]):
     """Fetches new and recently edited messages in the JSON schema of Telegram Desktop's export.
 
     Deletions are not detected, nor are edits after 48 hours, which only some administrators can make.
     `server` is an ip:port to use instead of Telegram's own data centres.
     """
 
-    kind = "telegram"
-
-    def __init__(self, settings: TelegramSettings, clock: Clock, server: str | None = None) -> None:
-        self._settings = settings
-        self._clock = clock
+    def __init__(self, settings: TelegramSettings, host: ConnectorHost, server: str | None = None) -> None:
+        super().__init__(settings, host)
         self._server = server
 
-    def validate(self, config: Mapping[str, Any]) -> None:
+    @override
+    def validate(self, config: TelegramConfig) -> None:
         """Raise `RejectedInputError` if the chat name or the session is invalid or missing."""
-        self._load_session(self._parse_config(config))
+        self._load_session(self._check_chat(config))
 
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: TelegramConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch up to `BATCH_SIZE` new messages, and recent edits once caught up."""
-        parsed = self._parse_config(config)
-        return await run_with_timeout(_POLL_TIMEOUT_S, "Telegram", self._poll(parsed, dict(cursor)))
+        return await run_with_timeout(_POLL_TIMEOUT_S, "Telegram", self._poll(self._check_chat(config), dict(cursor)))
 
     async def _poll(self, config: TelegramConfig, cursor: dict[str, Any]) -> FetchResult:
         """Connect, and fetch the chat's next batch of messages and, once caught up, its recent edits."""
@@ -112,7 +94,7 @@ class TelegramConnector:
                 raise access_error("Telegram no longer accepts the session it was given.", "Connect the account again.")
 
             entity = await _resolve_chat(client, config.chat, cursor.get("peer"))
-            poll = _Poll(client, entity, cursor, self._clock.now())
+            poll = _Poll(client, entity, cursor, self.host.clock.now())
             await poll.fetch_new(_FIRST_POLL_HISTORY)
             if not poll.more:
                 await poll.fetch_edits()
@@ -123,13 +105,11 @@ class TelegramConnector:
     @asynccontextmanager
     async def _connect(self, config: TelegramConfig) -> AsyncGenerator[TelegramClient]:
         """Connect a client for the duration of the block. It does not repeat requests, or wait out rate limits."""
-        settings = self._settings
         session = self._load_session(config)
-        assert settings.api_hash is not None
         client = TelegramClient(
             session,
-            settings.api_id or 0,
-            settings.api_hash.get_secret_value(),
+            self.settings.api_id,
+            self.settings.api_hash.get_secret_value(),
             use_ipv6=":" in str(session.server_address),
             timeout=_REQUEST_TIMEOUT_S,
             request_retries=0,
@@ -151,21 +131,20 @@ class TelegramConnector:
             await client.disconnect()  # type: ignore[misc]
             await asyncio.gather(client.disconnected, return_exceptions=True)  # Already raised by a request.
 
-    def _parse_config(self, config: Mapping[str, Any]) -> TelegramConfig:
-        """Validate a connection's settings, replacing a link to a private group with that group's number.
+    def _check_chat(self, config: TelegramConfig) -> TelegramConfig:
+        """Check how a connection names its chat, and replace a link to a private group with that group's number.
 
-        Raises `RejectedInputError` if they are invalid, as an invitation link is.
+        Raises `RejectedInputError` if the name is invalid, as an invitation link is.
         """
-        parsed = parse_config(TelegramConfig, config)
-        if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
-            return TelegramConfig.model_validate(dict(parsed) | {"chat": linked["number"]})
-        if _NAME.fullmatch(parsed.chat) is None and _NUMBER.fullmatch(parsed.chat) is None:
+        if linked := _PRIVATE_LINK.fullmatch(config.chat):
+            return TelegramConfig.model_validate(dict(config) | {"chat": linked["number"]})
+        if _NAME.fullmatch(config.chat) is None and _NUMBER.fullmatch(config.chat) is None:
             raise RejectedInputError(
                 "bad_connection",
                 "A chat is named by its @name, its t.me address or its number.",
                 "Invitation links are not followed: join the chat first.",
             )
-        return parsed
+        return config
 
     def _load_session(self, config: TelegramConfig) -> StringSession:
         """Load the connection's session, and point it at the configured server, if there is one.
@@ -334,7 +313,7 @@ async def _translate_errors(chat: str) -> AsyncGenerator[None]:
         raise RejectedInputError("not_found", f"Telegram has no chat {chat!r}.", "Check the spelling.") from None
     except (errors.ApiIdInvalidError, errors.ApiIdPublishedFloodError):
         raise RejectedInputError(
-            "not_configured", "Telegram rejected this server's API ID.", "Check PARLEY_TELEGRAM__API_ID."
+            "not_configured", "Telegram rejected this server's API ID.", "Check PARLEY_CONNECTORS__TELEGRAM__API_ID."
         ) from None
     except (errors.UnauthorizedError, errors.AuthKeyError, AuthKeyNotFound):
         raise access_error(

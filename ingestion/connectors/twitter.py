@@ -9,23 +9,21 @@ from typing import Any, override
 
 import requests
 import tweepy
-from pydantic import Field
 from requests.adapters import HTTPAdapter
 
 from ingestion.connectors.base import (
-    ConnectorConfig,
+    Connector,
     FetchedFile,
     FetchResult,
     access_error,
-    parse_config,
     retryable_error,
     run_with_timeout,
     silence_loggers,
 )
+from ingestion.connectors.builtin import TwitterConfig, TwitterSettings
+from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
-from parley.ports import Clock
-from parley.settings import TwitterSettings
 
 _REQUEST_TIMEOUT_S = 20.0
 _IMPORT_TIMEOUT_S = 300.0
@@ -45,12 +43,6 @@ _FIELDS = [
     "note_tweet",
     "referenced_tweets",
 ]
-
-
-class TwitterConfig(ConnectorConfig):
-    """The handle of the account to fetch, with or without "@"."""
-
-    handle: str = Field(pattern=r"^@?[A-Za-z0-9_]{1,15}$")
 
 
 @dataclass
@@ -92,29 +84,23 @@ class _Pull:
         return (FetchedFile(name=f"x.com/{handle}.json", media_type="application/json", data=data, own=True),)
 
 
-class TwitterConnector:
+class TwitterConnector(Connector[TwitterConfig, TwitterSettings]):
     """Fetches an account's tweets as the user's own. Edits arrive as new versions."""
 
-    kind = "twitter"
-
-    def __init__(self, settings: TwitterSettings, clock: Clock, base_url: str = "https://api.x.com") -> None:
-        self._settings = settings
-        self._clock = clock
+    def __init__(self, settings: TwitterSettings, host: ConnectorHost, base_url: str = "https://api.x.com") -> None:
+        super().__init__(settings, host)
         self._base_url = base_url
 
-    def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the handle is invalid."""
-        parse_config(TwitterConfig, config)
-
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: TwitterConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the tweets since `cursor`. If interrupted, return a partial batch with `more` set."""
-        handle = parse_config(TwitterConfig, config).handle.lstrip("@")
+        handle = config.handle.lstrip("@")
         return await run_with_timeout(_IMPORT_TIMEOUT_S, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
 
     def _pull(self, handle: str, cursor: dict[str, Any]) -> FetchResult:
         """Page back through the timeline until it ends, time runs out or a later request fails. Blocks."""
         deadline = time.monotonic() + _IMPORT_TIMEOUT_S
-        client = _build_client(self._settings, self._base_url)
+        client = _build_client(self.settings, self._base_url)
         with client.session:
             account = self._call_api(handle, client.get_user, username=handle)
             pull = self._start_pull(account, handle, cursor)
@@ -189,7 +175,7 @@ class TwitterConnector:
         """Return the seconds until the rate limit resets, plus one for clock skew, up to an hour. None if unknown."""
         if error.reset_time is None:
             return None
-        return min(3600.0, max(1.0, error.reset_time + 1 - self._clock.now().timestamp()))
+        return min(3600.0, max(1.0, error.reset_time + 1 - self.host.clock.now().timestamp()))
 
 
 def _check_response(response: Any, handle: str) -> dict[str, Any]:
@@ -236,7 +222,6 @@ def _not_found_error(handle: str) -> RejectedInputError:
 
 def _build_client(settings: TwitterSettings, base_url: str) -> tweepy.Client:
     """Build a tweepy client that can reach only the configured base URL."""
-    assert settings.bearer_token is not None
     token = settings.bearer_token.get_secret_value()
     client = tweepy.Client(token, return_type=dict)
     client.session.trust_env = False  # a .netrc would replace the token, a proxy variable the address

@@ -3,54 +3,50 @@
 import asyncio
 import re
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
 from importlib.metadata import version
-from typing import Any
+from typing import Any, override
 
-from pydantic import Field
-
-from ingestion.connectors.base import ConnectorConfig, FetchResult, parse_config, run_with_timeout
+from ingestion.connectors.base import Connector, FetchResult, run_with_timeout
+from ingestion.connectors.builtin import WebsiteConfig, WebsiteSettings
+from ingestion.connectors.host import ConnectorHost
 from ingestion.connectors.web.client import WebClient, WebClientConfig
 from ingestion.connectors.web.crawl import BATCH_S, Crawler, CrawlLimits
 from ingestion.connectors.web.robots import RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
-from parley.settings import WebsiteSettings
 
 USER_AGENT = f"ParleyBot/{version('parley')}"
 
 
-class WebsiteConfig(ConnectorConfig):
-    """The URL to start from. The scheme defaults to https."""
-
-    address: str = Field(min_length=3, max_length=250)
-
-
-class WebsiteConnector:
+class WebsiteConnector(Connector[WebsiteConfig, WebsiteSettings]):
     """Fetches new and changed pages as the user's own, named by their final URLs.
 
     `resolve` and `pause` let tests replace DNS and sleeping.
     """
 
-    kind = "website"
-
     def __init__(
         self,
         settings: WebsiteSettings,
-        limits: CrawlLimits,
+        host: ConnectorHost,
+        limits: CrawlLimits = CrawlLimits(),  # noqa: B008  It is frozen.
         resolve: Resolver = resolve,
         pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
-        self._limits = limits
+        super().__init__(settings, host)
+        self._limits = replace(limits, delay_s=limits.delay_s * host.pause_scale)
         self._pause = pause
         guard = AddressGuard.from_networks(settings.networks)
         self._http_config = WebClientConfig(guard, resolve, USER_AGENT, limits.timeout_s)
         self._ports = frozenset(int(port) for port in settings.ports.split(","))
 
-    def validate(self, config: Mapping[str, Any]) -> None:
+    @override
+    def validate(self, config: WebsiteConfig) -> None:
         """Raise `RejectedInputError` if the URL is invalid, or has a forbidden port or IP address."""
         self._parse_address(config)
 
-    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    @override
+    async def fetch(self, config: WebsiteConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
         start = self._parse_address(config)
         limits = self._limits
@@ -59,9 +55,9 @@ class WebsiteConnector:
             crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, cursor, limits, self._ports, self._pause)
             return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
 
-    def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+    def _parse_address(self, config: WebsiteConfig) -> WebAddress:
         """Return a connection's start address. Raises `RejectedInputError` if it is invalid or a private IP address."""
-        text = parse_config(WebsiteConfig, config).address
+        text = config.address
         address = WebAddress.parse(text if "://" in text else f"https://{text}")
         if address is None or address.port not in self._ports or "." not in address.host:
             raise RejectedInputError(

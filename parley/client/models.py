@@ -496,9 +496,18 @@ class ConnectionOut(Model):
 
 
 class ConnectorOut(Model):
-    """A kind of remote source."""
+    """A kind of live source that is installed on this server."""
 
     kind: str
+    title: str
+    description: str
+    """What Parley will read, in a sentence for the person."""
+    export_hint: str | None
+    """How to get the same data as a file."""
+    form: dict[str, Any]
+    """The JSON schema of `wanted`. Its first property is the name, and secrets are `writeOnly`."""
+    needs_consent: bool
+    """Whether to start with POST /people/{uid}/source-consents/{kind}."""
     setup: list[str]
     """What the operator must still do. Empty if the connector is ready."""
 
@@ -888,21 +897,6 @@ class GoldenFactResult(Model):
     answer: str
     abstained: bool
     """The answer cites none of the person's own words."""
-
-
-class GoogleCodeIn(Model):
-    """The ticket, and the parameters that Google added to the redirect URI."""
-
-    ticket: str
-    state: str
-    code: str
-
-
-class GoogleConsentOut(Model):
-    """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
-
-    url: str
-    ticket: str
 
 
 class GridCell(Model):
@@ -2789,6 +2783,21 @@ class Skill(Model):
     type: Literal["skill"] = "skill"
     name: str
     level: Literal["none", "beginner", "competent", "expert"] = "competent"
+
+
+class SourceCodeIn(Model):
+    """The ticket, and the parameters that the service added to the redirect URI."""
+
+    ticket: str
+    state: str
+    code: str
+
+
+class SourceConsentOut(Model):
+    """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
+
+    url: str
+    ticket: str
 
 
 class SourceCounts(Model):

@@ -253,14 +253,6 @@ class Operations:
         The person is notified of each export.
         """
 
-    @operation("POST", "/people/{uid}/google-consent")
-    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
-        """Get the URL at which a person allows read access to their Google Calendar.
-
-        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
-        calendar ID.
-        """
-
     @operation("POST", "/people/{uid}/import", files=["file"])
     def import_person(self, uid: str, *, file: File) -> models.ImportOut:
         """Import an export under any UID, creating the person if necessary. Safe to repeat.
@@ -415,6 +407,13 @@ class Operations:
     def create_sign_in_link(self, uid: str) -> models.ScannableLink:
         """Create a link that signs you in on another device."""
 
+    @operation("POST", "/people/{uid}/source-consents/{kind}")
+    def start_source_consent(self, uid: str, kind: str, *, redirect_uri: str) -> models.SourceConsentOut:
+        """Get the URL at which a person allows access to a source that `needs_consent`.
+
+        When they return, send `consent` to PUT /people/{uid}/sources/{kind}/{name}.
+        """
+
     @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
     def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
         """Disconnect a source and delete its credentials. Imported data is kept (204).
@@ -431,15 +430,14 @@ class Operations:
         *,
         wanted: Mapping[str, Any] = NOT_GIVEN,
         every_s: int | None = NOT_GIVEN,
-        consent: models.GoogleCodeIn | None = NOT_GIVEN,
+        consent: models.SourceCodeIn | None = NOT_GIVEN,
         release_to: Sequence[str] | None = NOT_GIVEN,
     ) -> models.ConnectionOut:
         """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
-        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
-        and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
-        is connected already keeps its configuration, and is only fetched now. Without `release_to`, it keeps
-        its releases, and a new one has none.
+        `name` is the first field of its kind's form, such as a handle or a label. The others go into `wanted`.
+        With an empty body, a source that is connected already keeps its configuration, and is only fetched now.
+        Without `release_to`, it keeps its releases, and a new one has none.
         """
 
     @operation("POST", "/plans", headers=["idempotency_key"])

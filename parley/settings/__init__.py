@@ -22,11 +22,9 @@ from parley.plugins import list_plugins
 from parley.settings.groups import (
     JOB_MODELS,
     AuthSettings,
-    CalendarSettings,
     EmbeddingSettings,
     ErasureSettings,
     GeminiSettings,
-    GoogleSettings,
     IngestionSettings,
     Mem0Settings,
     ModelSettings,
@@ -37,10 +35,7 @@ from parley.settings.groups import (
     SettingsGroup,
     SmtpSettings,
     StoreSettings,
-    TelegramSettings,
-    TwitterSettings,
     WebhookSettings,
-    WebsiteSettings,
 )
 from parley.settings.model_choice import NO_LLM, ModelChoice, ProviderAccount, choose_beside, choose_fast, choose_model
 
@@ -50,6 +45,14 @@ BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Pat
 
 PROVIDER_FIELDS = ("openai_api_key", "openai_base_url", "anthropic_api_key", "gemini_api_key")
 _BOT_PREFIX = "PARLEY_BOT__"
+_CONNECTOR_PREFIX = "PARLEY_CONNECTORS__"
+_FORMER_CONNECTOR_GROUPS = {  # The kinds of source that each group of 0.6.0 applied to.
+    "PARLEY_CALENDARS": ("ICAL", "CALDAV"),
+    "PARLEY_GOOGLE": ("GOOGLE_CALENDAR",),
+    "PARLEY_TELEGRAM": ("TELEGRAM",),
+    "PARLEY_TWITTER": ("TWITTER",),
+    "PARLEY_WEBSITE": ("WEBSITE",),
+}
 _NOT_SETTINGS = ("PARLEY_ENV_FILE", "PARLEY_TEST_", "PARLEY_RAY__TWIN_IDLE_S")  # The last was one in 0.5.0.
 
 # Vendors read these when they are imported, so they are set by importing this module, before any vendor.
@@ -137,22 +140,20 @@ class Settings(BaseSettings):
     ray: RaySettings = RaySettings.model_validate({})
     ingestion: IngestionSettings = IngestionSettings.model_validate({})
     gemini: GeminiSettings = GeminiSettings.model_validate({})
-    twitter: TwitterSettings = TwitterSettings.model_validate({})
-    telegram: TelegramSettings = TelegramSettings.model_validate({})
-    google: GoogleSettings = GoogleSettings.model_validate({})
-    calendars: CalendarSettings = CalendarSettings.model_validate({})
-    website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
     smtp: SmtpSettings = SmtpSettings.model_validate({})
-    # By service and field. Only a plug-in knows which of its values are secret, so all are kept as if they were.
+    # By plug-in and field. Only a plug-in knows which of its values are secret, so all are kept as if they were.
     bot: dict[str, dict[str, SecretStr]] = Field(
         default_factory=dict, description="The chat bot runs on each service with a setting: docs/how-to/chat-bot.md"
+    )
+    connectors: dict[str, dict[str, SecretStr]] = Field(
+        default_factory=dict, description="Settings of live sources: docs/how-to/operate.md#enable-live-sources"
     )
     mem0: Mem0Settings = Mem0Settings.model_validate({})
     room: RoomSettings = RoomSettings.model_validate({})
 
     def __hash__(self) -> int:
-        """Let settings be the key of a cache. Pydantic's own hash would fail on the dictionary `bot`."""
+        """Let settings be the key of a cache. Pydantic's own hash would fail on its dictionaries."""
         return hash(self.state)
 
     @property
@@ -353,6 +354,8 @@ def _reject_unknown_names() -> None:
             continue
         if name.upper().startswith(_BOT_PREFIX):
             advice = _correct_bot_name(name.upper(), given)
+        elif name.upper().startswith((_CONNECTOR_PREFIX, *_FORMER_CONNECTOR_GROUPS)):
+            advice = _correct_connector_name(name.upper())
         else:
             closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
             advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
@@ -379,6 +382,18 @@ def _correct_bot_name(name: str, given: dict[str, str | None]) -> str:
             return f"Rename it to {_BOT_PREFIX}{service.upper()}__{field}."
         case _:
             return f"Use {_BOT_PREFIX}<SERVICE>__<FIELD> with an installed service: {', '.join(installed).upper()}."
+
+
+def _correct_connector_name(name: str) -> str:
+    """Say how to correct the name of a variable of a live source, or return "" if it names a kind and a field.
+
+    The kind need not be installed, so that a server still starts after it has lost a plug-in.
+    """
+    group, _, field = name.partition("__")
+    if kinds := _FORMER_CONNECTOR_GROUPS.get(group):
+        return f"Rename it to {' and '.join(f'{_CONNECTOR_PREFIX}{kind}__{field}' for kind in kinds)}."
+    is_complete = name.startswith(_CONNECTOR_PREFIX) and field.count("__") == 1
+    return "" if is_complete else f"Use {_CONNECTOR_PREFIX}<KIND>__<FIELD>."
 
 
 def _is_meant_as_setting(name: str) -> bool:
@@ -440,6 +455,8 @@ def _list_sections() -> dict[str, dict[str, FieldInfo]]:
             sections[f"{name}: {group.__doc__}"] = variables
         elif name == "bot":
             general[f"{_BOT_PREFIX}<SERVICE>__<FIELD>"] = field
+        elif name == "connectors":
+            general[f"{_CONNECTOR_PREFIX}<KIND>__<FIELD>"] = field
         elif field.validation_alias:  # a vendor's variable
             general[name.upper()] = field
         else:

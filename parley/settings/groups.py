@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Literal
-from urllib.parse import urljoin
 
 from pydantic import Field, SecretStr, field_validator, model_validator
 
@@ -35,7 +34,7 @@ MAX_REPLICA_REQUESTS = 1000  # that one API process serves at once
 EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
 """One ASCII address, without the characters that have a meaning in a mail header."""
 
-_CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
+CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 URL_PATTERN = r"^https?://[^\s/]+"
 _MEMORY_PER_CPU = 2 * 2**30
 _TWIN_MB_PER_CPU = 500  # a quarter of its memory
@@ -286,59 +285,10 @@ class GeminiSettings(SettingsGroup):
     model: str = Field(FAST_MODELS["google"], description="Model name")
 
 
-class TwitterSettings(SettingsGroup):
-    """The X connector (API v2), which imports a timeline once. It requires a bearer token."""
-
-    bearer_token: SecretStr | None = Field(None, description="App-only bearer token of your X project")
-
-
-class TelegramSettings(SettingsGroup):
-    """The Telegram connector, which polls group chats. Get `api_id` and `api_hash` at my.telegram.org."""
-
-    api_id: int | None = Field(None, gt=0, description="API ID of your Telegram application")
-    api_hash: SecretStr | None = Field(None, description="API hash of your Telegram application")
-
-
-class GoogleSettings(SettingsGroup):
-    """The Google Calendar connector. You supply an OAuth client, and each user gives consent on the page."""
-
-    client_id: str | None = Field(None, description="OAuth client ID")
-    client_secret: SecretStr | None = Field(None, description="Secret for the ID above")
-    base_url: str | None = Field(None, pattern=URL_PATTERN, description="Replaces all Google's hosts, as a proxy does")
-
-    @property
-    def calendar_url(self) -> str:
-        """The base URL of the Calendar API."""
-        return urljoin(self.base_url or "https://www.googleapis.com", "calendar/v3/")
-
-    @property
-    def consent_url(self) -> str:
-        """The OAuth authorization endpoint."""
-        return urljoin(self.base_url or "https://accounts.google.com", "o/oauth2/v2/auth")
-
-    @property
-    def token_url(self) -> str:
-        """The OAuth token endpoint."""
-        return urljoin(self.base_url or "https://oauth2.googleapis.com", "token")
-
-
-class WebsiteSettings(SettingsGroup):
-    """The website crawler. It obeys robots.txt and blocks private networks by default."""
-
-    ports: str = Field("80,443", pattern=r"^\d+(,\d+)*$", description="Allowed ports")
-    networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks: 10.1.0.0/16,fd00::/8")
-
-
-class CalendarSettings(SettingsGroup):
-    """iCal subscriptions and CalDAV. Private networks are blocked by default."""
-
-    networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
-
-
 class WebhookSettings(SettingsGroup):
     """Webhooks that deliver results, and push services. Private networks are blocked by default."""
 
-    networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
+    networks: str = Field("", pattern=CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
 
 
 class SmtpSettings(SettingsGroup):

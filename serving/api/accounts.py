@@ -1,10 +1,12 @@
 """Accounts, as the operator sees them. Nothing here shows what a person has told their twin."""
 
+import asyncio
 from typing import Annotated
 
 from pydantic import Field
 
-from ingestion.live_calendars import LIVE_KINDS, mark_stale
+from ingestion.connectors.kinds import Connectors
+from ingestion.live_calendars import is_live_calendar, mark_stale
 from memory.accounts.accounts import Account, AccountChange
 from memory.journal.connections import ConnectionStore
 from parley.errors import RequestError
@@ -50,6 +52,7 @@ async def _mark_calendars_stale(services: Services, uid: str) -> None:
     """
     adapters = services.adapters
     connections = ConnectionStore(adapters.postgres, adapters.clock)
+    connectors = await asyncio.to_thread(Connectors, services.settings)
     for source in await connections.list_for_person(uid):
-        if source.kind in LIVE_KINDS:
+        if is_live_calendar(source, connectors):
             await mark_stale(connections, adapters.journal, source, adapters.clock.now())

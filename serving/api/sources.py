@@ -5,13 +5,13 @@ import secrets
 from collections import Counter, defaultdict
 from contextlib import suppress
 from datetime import date, datetime
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 from cryptography.fernet import InvalidToken
 from pydantic import ConfigDict, Field, HttpUrl
 
-from ingestion.connectors.kinds import CONNECTOR_KINDS, ConnectionSpec, list_setup_steps, validate_connection
-from ingestion.live_calendars import LIVE_KINDS, end_coverage
+from ingestion.connectors.kinds import ConnectionSpec, Connectors, load_connector_kinds
+from ingestion.live_calendars import end_coverage
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.text_queue import TextQueue
 from parley.errors import RequestError
@@ -32,23 +32,26 @@ from serving.auth.rules import is_self
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.services import Services
 
-if TYPE_CHECKING:
-    from ingestion.connectors.google_consent import GoogleConsent
-
-
-_GOOGLE = "google_calendar"
+_TICKET_PURPOSE = "source-consent"
 _TICKET_TTL_S = 900
 _MAX_DEAD_LETTERS = 200
 
 
 class ConnectorOut(Schema):
-    """A kind of remote source."""
+    """A kind of live source that is installed on this server."""
 
     kind: str
+    title: str
+    description: str = Field(description="What Parley will read, in a sentence for the person.")
+    export_hint: str | None = Field(description="How to get the same data as a file.")
+    form: dict[str, Any] = Field(
+        description="The JSON schema of `wanted`. Its first property is the name, and secrets are `writeOnly`."
+    )
+    needs_consent: bool = Field(description="Whether to start with POST /people/{uid}/source-consents/{kind}.")
     setup: list[str] = Field(description="What the operator must still do. Empty if the connector is ready.")
 
 
-class GoogleConsentIn(Schema):
+class SourceConsentIn(Schema):
     """A redirect URI that is registered with the OAuth client."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"redirect_uri": "https://parley.example/"}]})
@@ -56,15 +59,15 @@ class GoogleConsentIn(Schema):
     redirect_uri: HttpUrl
 
 
-class GoogleConsentOut(Schema):
+class SourceConsentOut(Schema):
     """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
 
     url: str
     ticket: str
 
 
-class GoogleCodeIn(Schema):
-    """The ticket, and the parameters that Google added to the redirect URI."""
+class SourceCodeIn(Schema):
+    """The ticket, and the parameters that the service added to the redirect URI."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"ticket": "gAAAA", "state": "Xq3", "code": "4/0Ab"}]})
 
@@ -86,12 +89,12 @@ class SourceCounts(Schema):
 
 
 class ConnectionIn(Schema):
-    """A connector's configuration. The options in `wanted` depend on its kind."""
+    """A connection. GET /people/{uid}/ingestion gives the fields of `wanted` for each kind."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"wanted": {"depth": 2}, "every_s": 86400}]})
     wanted: dict[str, Any] = Field(default_factory=dict)
     every_s: int | None = Field(None, ge=60, description="Seconds between polls. The default depends on the kind.")
-    consent: GoogleCodeIn | None = Field(None, description="What came of POST /people/{uid}/google-consent.")
+    consent: SourceCodeIn | None = Field(None, description="What came of POST /people/{uid}/source-consents/{kind}.")
     release_to: list[Uid] | None = Field(None, max_length=MAX_PROJECTS, description=RELEASE_TO)
 
 
@@ -144,6 +147,7 @@ class _Ticket(Value):
     """A consent in progress. The browser keeps it encrypted, so any replica can complete it."""
 
     person: str
+    kind: str
     redirect_uri: str
     state: str
     verifier: str
@@ -177,11 +181,28 @@ async def get_ingestion_status(
         sources=file_counts,
         uploads=uploads,
         connections=[_present_connection(connection) for connection in connections],
-        connectors=[ConnectorOut(kind=kind, setup=list_setup_steps(kind, settings)) for kind in CONNECTOR_KINDS],
+        connectors=await asyncio.to_thread(_present_connectors, settings),
         rereading=rereading,
         names_waiting=names_waiting,
         dead_letters=[present_dead_letter(letter, access.caller) for letter in letters],
     )
+
+
+def _present_connectors(settings: Settings) -> list[ConnectorOut]:
+    """List the installed kinds of source with their forms. Blocks."""
+    connectors = Connectors(settings)
+    return [
+        ConnectorOut(
+            kind=kind,
+            title=declared.title,
+            description=declared.description,
+            export_hint=declared.export_hint,
+            form=declared.schema,
+            needs_consent=declared.consent is not None,
+            setup=connectors.list_setup_steps(kind),
+        )
+        for kind, declared in connectors.kinds.items()
+    ]
 
 
 async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
@@ -236,8 +257,7 @@ async def connect(
 ) -> ConnectionOut:
     """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
-    `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
-    For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
+    `name` is the first field of its kind's form, such as a handle or a label. The others go into `wanted`.
     With an empty body, a source that is connected already keeps its configuration, and is only fetched now.
     Without `release_to`, it keeps its releases, and a new one has none.
     """
@@ -245,8 +265,9 @@ async def connect(
     connection = ConnectionKey(person=uid, kind=kind, name=name)
     source = identify_connection(connection.path)
     is_new = await services.adapters.connections.find(connection) is None
-    is_configured = is_new or bool(body.model_fields_set - {"release_to"})
-    config = await _check_configuration(connection, body, services) if is_configured else None
+    config = None
+    if is_new or body.model_fields_set - {"release_to"}:
+        config = await asyncio.to_thread(_check_configuration, services.settings, connection, body)
 
     if is_new or body.release_to is not None:  # An earlier connection of the same name may have been released.
         await release_only_to(services, uid, source, body.release_to or ())
@@ -263,16 +284,15 @@ async def connect(
     return presented
 
 
-async def _check_configuration(connection: ConnectionKey, body: ConnectionIn, services: Services) -> ConnectionSpec:
-    """Validate a source's configuration, after redeeming any consent from Google."""
-    from serving.workers.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
-
-    wanted = body.wanted
+def _check_configuration(settings: Settings, connection: ConnectionKey, body: ConnectionIn) -> ConnectionSpec:
+    """Validate a source's configuration, after exchanging any consent for secrets, which stay on the server. Blocks."""
+    connectors = Connectors(settings)
+    values = dict(body.wanted)
     if body.consent:
-        token = await _redeem_consent(services.settings, connection.person, connection.kind, body.consent)
-        wanted = wanted | {"refresh_token": token}
-    connectors = await asyncio.to_thread(load_connectors, services.settings)
-    return validate_connection(connectors, connection.kind, connection.name, wanted, body.every_s)
+        ticket = _verify_ticket(settings, connection, body.consent)
+        flow = connectors.open_consent(ticket.kind, ticket.redirect_uri, ticket.verifier)
+        values.update(flow.redeem(body.consent.code))
+    return connectors.validate_connection(connection.kind, connection.name, values, body.every_s)
 
 
 @route("DELETE /people/{uid}/sources/{kind}/{name:path}", errors=[404])
@@ -285,7 +305,9 @@ async def disconnect(
     With `erase=true` the data is erased too, even if the source was disconnected earlier.
     """
     connection = ConnectionKey(person=uid, kind=kind, name=name)
-    if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
+    declared = (await asyncio.to_thread(load_connector_kinds)).get(kind)
+    # A plug-in that is gone may have been a calendar's. An imported twin may have a calendar without a connection.
+    if declared is None or declared.is_calendar:
         await services.adapters.registry.get_person(uid)
         await end_coverage(services.adapters.journal, connection, services.adapters.clock.now())
     if erase:
@@ -300,47 +322,35 @@ def _present_connection(stored: SourceConnection) -> ConnectionOut:
     return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}), source=identify_connection(stored.path))
 
 
-@route("POST /people/{uid}/google-consent", errors=[404, 409])
+@route("POST /people/{uid}/source-consents/{kind}", errors=[404, 409])
 @operation(is_self("uid"))
-async def start_google_consent(services: Services, access: Access, uid: Uid, body: GoogleConsentIn) -> GoogleConsentOut:
-    """Get the URL at which a person allows read access to their Google Calendar.
+async def start_source_consent(
+    services: Services, access: Access, uid: Uid, kind: str, body: SourceConsentIn
+) -> SourceConsentOut:
+    """Get the URL at which a person allows access to a source that `needs_consent`.
 
-    When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another calendar ID.
+    When they return, send `consent` to PUT /people/{uid}/sources/{kind}/{name}.
     """
     await services.adapters.registry.get_person(uid)
     ticket = _Ticket(
-        person=uid, state=secrets.token_urlsafe(), verifier=secrets.token_urlsafe(64), **body.model_dump(mode="json")
+        person=uid,
+        kind=kind,
+        redirect_uri=str(body.redirect_uri),
+        state=secrets.token_urlsafe(),
+        verifier=secrets.token_urlsafe(64),
     )
-    consent = await asyncio.to_thread(_build_consent, services.settings, ticket)
-    encrypted = build_cipher(services.settings, _GOOGLE).encrypt(ticket.model_dump_json().encode())
-    return GoogleConsentOut(url=consent.build_url(ticket.state), ticket=encrypted.decode())
+    connectors = await asyncio.to_thread(Connectors, services.settings)
+    flow = await asyncio.to_thread(connectors.open_consent, kind, ticket.redirect_uri, ticket.verifier)
+    encrypted = build_cipher(services.settings, _TICKET_PURPOSE).encrypt(ticket.model_dump_json().encode())
+    return SourceConsentOut(url=flow.build_url(ticket.state), ticket=encrypted.decode())
 
 
-async def _redeem_consent(settings: Settings, person: str, kind: str, consent: GoogleCodeIn) -> str:
-    """Exchange Google's authorization code for a refresh token, which must never leave the server.
-
-    Raises:
-        RequestError: The ticket is not the person's (409), or the code or the kind of source is wrong (422).
-    """
-    if kind != _GOOGLE:
-        raise RequestError(f"Only {_GOOGLE} is connected by consent.", 422, "Leave out `consent`.")
-    ticket = _verify_ticket(settings, person, consent)
-    return await asyncio.to_thread(lambda: _build_consent(settings, ticket).redeem(consent.code))
-
-
-def _verify_ticket(settings: Settings, person: str, body: GoogleCodeIn) -> _Ticket:
-    """Decrypt a consent's ticket. Raises RequestError (409) if it has expired, or has another person or state."""
+def _verify_ticket(settings: Settings, connection: ConnectionKey, body: SourceCodeIn) -> _Ticket:
+    """Decrypt a consent's ticket. Raises RequestError (409) if it has expired, or has another person, kind or state."""
     with suppress(InvalidToken):
-        ticket = _Ticket.model_validate_json(build_cipher(settings, _GOOGLE).decrypt(body.ticket, _TICKET_TTL_S))
-        if ticket.person == person and secrets.compare_digest(ticket.state, body.state):
+        decrypted = build_cipher(settings, _TICKET_PURPOSE).decrypt(body.ticket, _TICKET_TTL_S)
+        ticket = _Ticket.model_validate_json(decrypted)
+        is_for_connection = (ticket.person, ticket.kind) == (connection.person, connection.kind)
+        if is_for_connection and secrets.compare_digest(ticket.state, body.state):
             return ticket
-    raise RequestError("This consent has expired or was not started here.", 409, "Connect the calendar again.")
-
-
-def _build_consent(settings: Settings, ticket: _Ticket) -> "GoogleConsent":
-    """Build the Google OAuth flow for a ticket. Raises RequestError (409) if the server is not set up for it."""
-    if steps := list_setup_steps(_GOOGLE, settings):
-        raise RequestError("Google Calendar is not set up on this server.", 409, " ".join(steps))
-    from ingestion.connectors.google_consent import GoogleConsent
-
-    return GoogleConsent(settings.google, ticket.redirect_uri, ticket.verifier)
+    raise RequestError("This consent has expired or was not started here.", 409, "Connect the source again.")

@@ -25,7 +25,7 @@ import { watchMode } from "./settings/mode.js";
 import { settingsView } from "./settings/settings.js";
 import { profileView } from "./twin/profile.js";
 import { chatView } from "./twin/chat.js";
-import { completeGoogleConsent } from "./twin/connectors.js";
+import { completeSourceConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
 
 /**
@@ -152,4 +152,4 @@ addEventListener("hashchange", ({ oldURL, newURL }) => {
   const staysInView = oldURL !== newURL && !dispatchEvent(new Event("leaving-view", { cancelable: true }));
   if (!staysInView) route();
 });
-completeGoogleConsent().then(completeSignIn).finally(route);
+completeSourceConsent().then(completeSignIn).finally(route);

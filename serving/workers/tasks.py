@@ -12,6 +12,7 @@ from typing import Any
 from actors.hosting.directory import Directory
 from actors.hosting.runtime import ActorUnavailable
 from actors.knowing.profile_editor import ProfileEditor
+from ingestion.connectors.kinds import Connectors
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
@@ -38,7 +39,7 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.notifications.calendar_events import list_events, list_feed_decisions, render_icalendar
-from serving.workers.ingestion_composition import build_ingestion_stores, load_connectors
+from serving.workers.ingestion_composition import build_ingestion_stores
 from serving.workers.periodic import (
     RECONCILE,
     SELFTEST,
@@ -239,7 +240,7 @@ async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice
     """Fetch what is new from the connected source whose `ConnectionKey` is in `args`."""
     decisions = partial(_render_decisions, adapters)
     calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, decisions)
-    connectors = load_connectors(adapters.settings)
+    connectors = Connectors(adapters.settings)
     polling = ConnectorPoller(adapters.connections, adapters.documents, connectors, calendars, reading)
     return await polling.poll(ConnectionKey.model_validate(args))
 

@@ -208,13 +208,14 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: Script
             "PARLEY_INGESTION__WATCH": str(watched),
             "PARLEY_INGESTION__RETRY_S": "0.1",
             "PARLEY_INGESTION__TRIES": "3",
-            "PARLEY_CALENDARS__NETWORKS": "127.0.0.1/32",
-            "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
-            "PARLEY_WEBSITE__PORTS": str(site.port),
+            "PARLEY_CONNECTORS__ICAL__NETWORKS": "127.0.0.1/32",
+            "PARLEY_CONNECTORS__CALDAV__NETWORKS": "127.0.0.1/32",
+            "PARLEY_CONNECTORS__WEBSITE__NETWORKS": "127.0.0.0/8",
+            "PARLEY_CONNECTORS__WEBSITE__PORTS": str(site.port),
             "PARLEY_PAUSE_SCALE": "0",
-            "PARLEY_GOOGLE__CLIENT_ID": "a-client",
-            "PARLEY_GOOGLE__CLIENT_SECRET": "its-own-secret",
-            "PARLEY_GOOGLE__BASE_URL": site.base_url,
+            "PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_ID": "a-client",
+            "PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_SECRET": "its-own-secret",
+            "PARLEY_CONNECTORS__GOOGLE_CALENDAR__BASE_URL": site.base_url,
         }
         with running_server(tmp_path_factory.mktemp("ingestion"), **settings) as server:
             client = ApiClient.at(server.url)

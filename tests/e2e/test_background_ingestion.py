@@ -117,7 +117,7 @@ def test_unconfigured_or_unknown_connector_is_rejected(client: ApiClient) -> Non
     uid = client.create_person("berta")
     result = assert_problem(client.http.put(f"/people/{uid}/sources/twitter/berta_b", json={}), 409)
     assert result["code"] == "not_configured"
-    assert "PARLEY_TWITTER__BEARER_TOKEN" in result["what_to_do"]
+    assert "PARLEY_CONNECTORS__TWITTER__BEARER_TOKEN" in result["what_to_do"]
     assert_problem(client.http.put(f"/people/{uid}/sources/myspace/berta", json={}), 404)
     assert_problem(client.http.put("/people/nobody-here/sources/website/berta.example", json={}), 404)
     assert_problem(client.http.put(f"/people/{uid}/sources/website/berta.example", json={"every_s": 5}), 422)

@@ -46,7 +46,7 @@ def isolated(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iter
     settings = (
         SINGLE_PROCESS
         | {"PARLEY_PAUSE_SCALE": "0"}
-        | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
+        | {f"PARLEY_CONNECTORS__WEBSITE__{name}": value for name, value in reach.items()}
     )
     with running_server(tmp_path_factory.mktemp("erasure"), **settings) as server:
         disable_compression(server)

@@ -33,8 +33,8 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
         "MEM0_API_KEY": KEY,
         "PARLEY_MEM0__BASE_URL": cloud.server.base_url,
         "PARLEY_MEM0__TIMEOUT_S": "90",
-        "PARLEY_WEBSITE__PORTS": str(site.port),
-        "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
+        "PARLEY_CONNECTORS__WEBSITE__PORTS": str(site.port),
+        "PARLEY_CONNECTORS__WEBSITE__NETWORKS": "127.0.0.0/8",
         "PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8",
     }
     with (

@@ -10,9 +10,11 @@ def test_a_code_works_once_and_only_with_its_own_ticket(client: ApiClient) -> No
     own, foreign = (f"/people/{client.create_person(uid)}" for uid in ("consenting", "intruding"))
 
     def consent() -> dict[str, str]:
-        started = client.http.post(f"{own}/google-consent", json={"redirect_uri": "https://parley.example/"}).json()
-        location = httpx.get(started["url"], trust_env=False).headers["location"]
-        return {"ticket": started["ticket"], **httpx.URL(location).params}
+        started = client.api.start_source_consent(
+            "consenting", "google_calendar", redirect_uri="https://parley.example/"
+        )
+        location = httpx.get(started.url, trust_env=False).headers["location"]
+        return {"ticket": started.ticket, **httpx.URL(location).params}
 
     def connect(person: str, consent: dict[str, str]) -> httpx.Response:
         return client.http.put(f"{person}/sources/google_calendar/primary", json={"consent": consent})
@@ -20,6 +22,7 @@ def test_a_code_works_once_and_only_with_its_own_ticket(client: ApiClient) -> No
     first = consent()
     second = consent()
     assert_problem(connect(foreign, first), 409)
+    assert_problem(client.http.put(f"{own}/sources/website/a.example", json={"consent": first}), 409)
     assert_problem(connect(own, first | {"state": second["state"]}), 409)
     assert_problem(connect(own, first | {"ticket": "forged"}), 409)
     assert_problem(connect(own, first | {"code": second["code"]}), 422)  # PKCE

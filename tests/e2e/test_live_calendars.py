@@ -10,20 +10,22 @@ import httpx
 import pytest
 from icalendar import Calendar
 
+from ingestion.connectors.base import ConnectorSettings
+from ingestion.connectors.builtin import CALDAV, CalDavConfig
 from ingestion.connectors.caldav import CalDavConnector
 from ingestion.parsers.registry import parse_file
-from parley.clock import FixedClock
-from parley.settings import CalendarSettings
 from parley.system.processes import find_free_port
 from parley.testing import Scenario, ScriptedLlm, entry
+from parley.testing.connectors import ConnectorContract, LocalSource
 from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e.agent_protocols import read_tool
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem
+from tests.fakes.connectors import NOW, make_host
 from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
-from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
+from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar, make_event
 from tests.unit.parsers.builders import make_parse_options
 
 DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}
@@ -111,6 +113,30 @@ def test_google_calendar_is_unknown_while_access_is_revoked(client: ApiClient) -
     wait_for_status(client, person, EARLY, "unknown")
 
 
+def sign_in_to(radicale: httpx.Client) -> dict[str, str]:
+    return {"name": "Home", "url": str(radicale.base_url), "username": "ana", "password": SECRET}
+
+
+class TestCalDav(ConnectorContract):
+    @pytest.fixture
+    def source(self, radicale: httpx.Client) -> LocalSource:
+        radicale.request("MKCALENDAR", "/ana/home/").raise_for_status()
+        values = sign_in_to(radicale)
+
+        def publish(words: str) -> None:
+            radicale.put(f"/ana/home/{len(words)}.ics", content=make_calendar(make_event(words))).raise_for_status()
+
+        return LocalSource(
+            kind=CALDAV,
+            values=values,
+            secrets=[SECRET, "an-old-password"],
+            publish=publish,
+            revoke=lambda: values.update(password="an-old-password"),
+            disrupt=lambda: values.update(url="http://127.0.0.1:1/"),
+            now=NOW,
+        )
+
+
 async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Client) -> None:
     only_tasks = (
         '<mkcalendar xmlns="urn:ietf:params:xml:ns:caldav" xmlns:D="DAV:"><D:set><D:prop>'
@@ -124,8 +150,8 @@ async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Clie
     radicale.put("/ana/tasks/thesis.ics", content=task).raise_for_status()
 
     options = make_parse_options()
-    connector = CalDavConnector(CalendarSettings(networks="127.0.0.0/8"), FixedClock(options.now))
-    config = {"name": "Home", "url": str(radicale.base_url), "username": "ana", "password": SECRET, "write_back": True}
+    connector = CalDavConnector(ConnectorSettings(), make_host("caldav", options.now))
+    config = CalDavConfig.model_validate(sign_in_to(radicale))
     [file] = (await connector.fetch(config, {})).files
     assert [due.title for due in parse_file(file.name, file.data, options).deadlines] == ["Thesis"]
     await connector.write(config, "ana", {})  # The list is no second calendar.

@@ -79,8 +79,8 @@ def outage_server(
         "PARLEY_S3__ENDPOINT_URL": relays["s3"].url(),
         "PARLEY_STORES__GRAPH_URL": relays["graph"].url("falkor"),
         "PARLEY_STORES__REDIS_URL": relays["redis"].url("redis"),
-        "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
-        "PARLEY_WEBSITE__PORTS": str(relays["site"].port),
+        "PARLEY_CONNECTORS__WEBSITE__NETWORKS": "127.0.0.0/8",
+        "PARLEY_CONNECTORS__WEBSITE__PORTS": str(relays["site"].port),
         "PARLEY_LOG_LEVEL": "DEBUG",
     }
     with running_server(tmp_path_factory.mktemp("outages"), **settings, **FAST_RETRIES, **SINGLE_PROCESS) as server:

@@ -64,9 +64,9 @@ def error_response(status: int, reason: str) -> Answer:
 
 def google_environment(server: HttpServer) -> dict[str, str]:
     return {
-        "PARLEY_GOOGLE__CLIENT_ID": CLIENT,
-        "PARLEY_GOOGLE__CLIENT_SECRET": SECRET,
-        "PARLEY_GOOGLE__BASE_URL": server.base_url,
+        "PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_ID": CLIENT,
+        "PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_SECRET": SECRET,
+        "PARLEY_CONNECTORS__GOOGLE_CALENDAR__BASE_URL": server.base_url,
         "OAUTHLIB_INSECURE_TRANSPORT": "1",
     }
 

@@ -3,9 +3,10 @@
 from typing import Any
 
 from ingestion.connectors.base import FetchResult
+from ingestion.connectors.builtin import WebsiteConfig, WebsiteSettings
 from ingestion.connectors.web.crawl import CrawlLimits
 from ingestion.connectors.website import WebsiteConnector
-from parley.settings import WebsiteSettings
+from tests.fakes.connectors import make_host
 from tests.fakes.http_server import HttpServer
 
 
@@ -27,13 +28,13 @@ class FakeNetwork:
 
     def website(self, networks: str = "127.0.0.0/8", ports: str = "", **limits: Any) -> WebsiteConnector:
         settings = WebsiteSettings(networks=networks, ports=ports or str(self.server.port))
-        return WebsiteConnector(settings, CrawlLimits(**limits), self.resolve, self.pause)
+        return WebsiteConnector(settings, make_host("website"), CrawlLimits(**limits), self.resolve, self.pause)
 
     def at(self, target: str = "/", host: str = "ana.example") -> str:
         return f"http://{host}:{self.server.port}{target}"
 
     async def crawl(self, cursor: dict[str, Any] | None = None, target: str = "/", **settings: Any) -> FetchResult:
-        return await self.website(**settings).fetch({"address": self.at(target)}, cursor or {})
+        return await self.website(**settings).fetch(WebsiteConfig(address=self.at(target)), cursor or {})
 
     def names(self, fetched: FetchResult) -> list[str]:
         return [file.name.removeprefix(self.at("")) for file in fetched.files]

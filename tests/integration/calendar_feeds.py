@@ -7,5 +7,9 @@ CHOIR = (
 )
 
 
+def make_event(title: str) -> str:
+    return CHOIR.replace("UID:choir", f"UID:{len(title)}").replace("Choir", title)
+
+
 def make_calendar(*parts: str) -> bytes:
     return "\n".join(["BEGIN:VCALENDAR", "VERSION:2.0", *parts, "END:VCALENDAR\n"]).encode()

@@ -6,11 +6,12 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from struct import pack
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from ingestion.connectors.base import FetchedFile, FetchResult
-from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
+from ingestion.connectors.kinds import Connectors
 from ingestion.parsers.base import RejectedInputError
 from ingestion.polling import ConnectorPoller
 from memory.files.originals import FolderStore, OriginalStore
@@ -23,46 +24,24 @@ from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.people import Person
 from parley.settings import load_settings
-from serving.workers.ingestion_composition import load_connectors
 
 SETTINGS = {
     "twitter": {"bearer_token": "b"},
-    "telegram": {"api_id": 1, "api_hash": "h"},
-    "google": {"client_id": "c", "client_secret": "s"},
+    "telegram": {"api_id": "1", "api_hash": "h"},
+    "google_calendar": {"client_id": "c", "client_secret": "s"},
 }
-CONNECTORS = load_connectors(load_settings(**SETTINGS))
+CONNECTORS = Connectors(load_settings(connectors=SETTINGS))
 SESSION = "1" + urlsafe_b64encode(pack(">B4sH256s", 2, bytes([149, 154, 167, 51]), 443, b"k" * 256)).decode()
 """A syntactically valid Telethon string session."""
 
-CONNECTIONS: list[tuple[str, str, dict[str, str]]] = [
-    ("twitter", "ana_c", {}),
-    ("telegram", "climbers", {"session": SESSION}),
-    ("google_calendar", "primary", {"refresh_token": "1//secret"}),
-    ("ical", "Work", {"url": "webcal://calendar.example/" + "secret" * 60}),
-    ("website", "https://ana.example/about", {}),
-]
-
-
-def test_every_kind_has_a_connector() -> None:
-    assert set(CONNECTORS) == set(CONNECTOR_KINDS)
-
-
-@pytest.mark.parametrize(("kind", "name", "given"), CONNECTIONS, ids=[kind for kind, _, _ in CONNECTIONS])
-def test_secrets_are_separated_from_connection_settings(kind: str, name: str, given: dict[str, str]) -> None:
-    spec = validate_connection(CONNECTORS, kind, name, given, None)
-    assert spec.secret == given
-    assert name in spec.wanted.values()
-    assert not set(spec.wanted) & set(given)
-    assert spec.every_s == CONNECTOR_KINDS[kind].every_s
-
 
 def test_telegram_is_polled_every_five_minutes_and_twitter_once() -> None:
-    assert validate_connection(CONNECTORS, "telegram", "@choir_club", {"session": SESSION}, None).every_s == 300
-    assert validate_connection(CONNECTORS, "twitter", "ana", {}, None).every_s is None
+    assert CONNECTORS.validate_connection("telegram", "@choir_club", {"session": SESSION}, None).every_s == 300
+    assert CONNECTORS.validate_connection("twitter", "ana", {}, None).every_s is None
 
 
 def test_poll_interval_can_be_overridden() -> None:
-    assert validate_connection(CONNECTORS, "website", "ana.example", {}, 3600).every_s == 3600
+    assert CONNECTORS.validate_connection("website", "ana.example", {}, 3600).every_s == 3600
 
 
 def test_invalid_connection_is_rejected_with_advice() -> None:
@@ -72,30 +51,25 @@ def test_invalid_connection_is_rejected_with_advice() -> None:
         ("twitter", "no handle at all", {}, "handle"),
     ):
         with pytest.raises(RequestError) as rejection:
-            validate_connection(CONNECTORS, kind, name, given, None)
+            CONNECTORS.validate_connection(kind, name, given, None)
         assert expected in f"{rejection.value} {rejection.value.what_to_do}"
 
 
 def test_rejected_secret_is_not_echoed() -> None:
     with pytest.raises(RejectedInputError) as rejection:
-        validate_connection(CONNECTORS, "telegram", "climbers", {"session": "not-a-session-but-secret"}, None)
+        CONNECTORS.validate_connection("telegram", "climbers", {"session": "not-a-session-but-secret"}, None)
     assert "not-a-session-but-secret" not in f"{rejection.value} {rejection.value.what_to_do}"
 
 
 class PagedConnector:
     """A three-page source that runs `meanwhile` during the first fetch."""
 
-    kind = "website"
-
     def __init__(self, files: tuple[FetchedFile, ...], meanwhile: Callable[[], Awaitable[object]]) -> None:
         self._files = files
         self._meanwhile = meanwhile
         self.asked: list[tuple[object, object]] = []
 
-    def validate(self, wanted: Mapping[str, Any]) -> None:
-        del wanted
-
-    async def fetch(self, wanted: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+    async def fetch(self, _kind: str, wanted: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         self.asked.append((wanted["address"], cursor.get("page")))
         if len(self.asked) == 1:
             await self._meanwhile()
@@ -119,7 +93,7 @@ async def test_cursor_is_discarded_if_config_changes_during_poll(
     await connections.put(NAME, {"address": "old.example"}, {}, 3600)
     pages = PagedConnector(files, lambda: connections.put(NAME, {"address": wanted}, {}, 3600))
 
-    await ConnectorPoller(connections, documents, {"website": pages}).poll(NAME)
+    await ConnectorPoller(connections, documents, Mock(fetch=pages.fetch)).poll(NAME)
 
     found = await connections.find(NAME)
     assert found is not None

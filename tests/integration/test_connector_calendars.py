@@ -1,12 +1,14 @@
 """The guard, change detection and staleness of live calendars."""
 
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.connectors.caldav import CalDavConnector
-from ingestion.connectors.calendar_requests import parse_url
-from ingestion.connectors.calendars import IcalConnector, build_snapshot
+from ingestion.connectors.builtin import ICAL
+from ingestion.connectors.calendars import build_snapshot
+from ingestion.connectors.host import parse_url
+from ingestion.connectors.kinds import Connectors
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore
@@ -18,11 +20,14 @@ from parley.errors import IngestionError
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
 from parley.people import Person
-from parley.settings import CalendarSettings
+from parley.settings import Settings
+from parley.testing.connectors import ConnectorContract, LocalSource
+from tests.fakes.connectors import NOW
 from tests.fakes.http_server import Answer, HttpServer
-from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
+from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar, make_event
 
-SETTINGS = CalendarSettings.model_validate({"networks": "127.0.0.1/32"})
+LOCAL = {"networks": "127.0.0.1/32"}
+CONNECTORS = Connectors(Settings.model_validate({"connectors": {"ical": LOCAL, "caldav": LOCAL}}))
 PRIVATE_HOME = b"""<multistatus xmlns="DAV:" xmlns:C="urn:ietf:params:xml:ns:caldav"><response><href>/</href>
 <propstat><prop><current-user-principal><href>/</href></current-user-principal>
 <C:calendar-home-set><href>http://127.0.0.2/home/</href></C:calendar-home-set></prop>
@@ -33,18 +38,18 @@ PRIVATE_REDIRECT = Answer(302, headers={"Location": f"http://127.0.0.2/{SECRET}"
 @pytest.mark.parametrize(
     ("answer", "code"), [(PRIVATE_REDIRECT, "forbidden_address"), (Answer(body=b"<p>Log in</p>"), "malformed")]
 )
-async def test_subscription_is_rejected_without_its_url(clock: FixedClock, answer: Answer, code: str) -> None:
+async def test_subscription_is_rejected_without_its_url(answer: Answer, code: str) -> None:
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError) as rejection:
-        await IcalConnector(SETTINGS, clock).fetch({"name": "Work", "url": f"{site.base_url}/{SECRET}"}, {})
+        await CONNECTORS.fetch("ical", {"name": "Work", "url": f"{site.base_url}/{SECRET}"}, {})
     assert rejection.value.code == code
     assert SECRET not in str(rejection.value)
 
 
 @pytest.mark.parametrize("answer", [PRIVATE_REDIRECT, Answer(207, PRIVATE_HOME, "text/xml")])
-async def test_caldav_server_cannot_lead_into_a_private_network(clock: FixedClock, answer: Answer) -> None:
+async def test_caldav_server_cannot_lead_into_a_private_network(answer: Answer) -> None:
     config = {"name": "Home", "username": "ana", "password": SECRET}
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError, match="private network"):
-        await CalDavConnector(SETTINGS, clock).fetch(config | {"url": site.base_url}, {})
+        await CONNECTORS.fetch("caldav", config | {"url": site.base_url}, {})
 
 
 def test_webcal_is_encrypted_and_stays_so() -> None:
@@ -73,7 +78,6 @@ async def test_long_outage_is_recorded_once(
     store = ConnectionStore(postgres, clock)
     journal = PostgresJournal(postgres, clock)
     calendars = LiveCalendars(store, journal, clock, lambda _: pytest.fail("no write-back"))
-    connector = IcalConnector(SETTINGS, clock)
     await store.put(ConnectionKey(person="ana", kind="ical", name="Work"), {}, {}, 900)
     (source,) = await store.list_for_person("ana")
     await store.advance(source, {"read_at": (clock.now() - timedelta(hours=hours)).isoformat()})
@@ -82,7 +86,24 @@ async def test_long_outage_is_recorded_once(
             (source,) = await store.list_for_person("ana")
             with pytest.raises(IngestionError, match="503"):
                 await calendars.sync(
-                    source, connector, lambda: connector.fetch({"name": "Work", "url": site.base_url}, {})
+                    source, CONNECTORS, lambda: CONNECTORS.fetch("ical", {"name": "Work", "url": site.base_url}, {})
                 )
     events = await journal.read_kinds(twin_address("ana"), [CalendarCovered])
     assert [record.event.is_stale for record in events] == expected
+
+
+class TestCalendarLink(ConnectorContract):
+    @pytest.fixture
+    def source(self) -> Iterator[LocalSource]:
+        events: list[str] = []
+        failures: list[Answer] = []
+        with HttpServer(lambda _: failures[0] if failures else Answer(body=make_calendar(*events))) as site:
+            yield LocalSource(
+                kind=ICAL,
+                values={"name": "Work", "url": f"{site.base_url}/{SECRET}"},
+                secrets=[SECRET],
+                publish=lambda words: events.append(make_event(words)),
+                revoke=lambda: failures.append(Answer(404)),
+                disrupt=lambda: failures.append(Answer(503)),
+                now=NOW,
+            )

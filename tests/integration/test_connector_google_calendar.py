@@ -1,25 +1,26 @@
 """The Google Calendar connector against a local fake API."""
 
 import json
-import logging
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
 
 from ingestion.connectors.base import FetchResult
+from ingestion.connectors.builtin import GOOGLE_CALENDAR, GoogleCalendarConfig, GoogleSettings
 from ingestion.connectors.google_calendar import GoogleCalendarConnector
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.google import GoogleCalendarParser
-from parley.clock import FixedClock
 from parley.errors import IngestionError
 from parley.profile.calendars import derive_live_id
-from parley.settings import GoogleSettings
-from tests.fakes.google_api import CLIENT, REFRESH, SECRET, Calendar, error_response, google_api
+from parley.testing.connectors import ConnectorContract, LocalSource
+from tests.fakes.connectors import make_host
+from tests.fakes.google_api import ACCESS, CLIENT, REFRESH, SECRET, Calendar, error_response, google_api
 from tests.fakes.http_server import Answer, HttpServer
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
-CONFIG = {"refresh_token": REFRESH}
+CONFIG = GoogleCalendarConfig.model_validate({"refresh_token": REFRESH})
 
 
 def make_connector(server: HttpServer, now: datetime = NOW, client_id: str = CLIENT) -> GoogleCalendarConnector:
@@ -28,7 +29,7 @@ def make_connector(server: HttpServer, now: datetime = NOW, client_id: str = CLI
         "client_id": client_id,
         "client_secret": SECRET,
     }
-    return GoogleCalendarConnector(GoogleSettings.model_validate(settings), FixedClock(now))
+    return GoogleCalendarConnector(GoogleSettings.model_validate(settings), make_host("google_calendar", now))
 
 
 def event(name: str, **more: Any) -> dict[str, Any]:
@@ -48,7 +49,7 @@ def list_queries(server: HttpServer) -> list[dict[str, str]]:
 async def test_first_poll_fetches_full_window() -> None:
     events = [event(f"event{number}") for number in range(5)]
     with google_api({"ana@club.example": Calendar("Ana", [events], page_size=2)}) as server:
-        fetched = await make_connector(server).fetch({**CONFIG, "calendar": "ana@club.example"}, {})
+        fetched = await make_connector(server).fetch(CONFIG.model_copy(update={"calendar": "ana@club.example"}), {})
     (file,) = fetched.files
     assert (file.name, file.media_type) == ("google-calendar/ana@club.example.json", "application/json")
     payload = body(fetched)
@@ -70,14 +71,10 @@ async def test_later_polls_fetch_only_changes() -> None:
     remote = Calendar("Ana", [[event("walk"), event("dinner")]])
     with google_api({"primary": remote}) as server:
         first = await make_connector(server).fetch(CONFIG, {})
-        quiet = await make_connector(server).fetch(CONFIG, first.cursor)
         remote.changes.append([event("walk", summary="Long walk")])
-        changed = await make_connector(server).fetch(CONFIG, quiet.cursor)
-        again = await make_connector(server).fetch(CONFIG, quiet.cursor)
-    assert quiet.files == ()
+        changed = await make_connector(server).fetch(CONFIG, first.cursor)
     assert [item["summary"] for item in body(changed)["items"]] == ["Long walk"]
     assert body(changed)["parley"] == {"whole": False, "calendar": "primary"}
-    assert again == changed
     assert list_queries(server)[1]["syncToken"] == "sync-1"
 
 
@@ -169,17 +166,6 @@ async def test_empty_calendar_is_a_full_snapshot() -> None:
     assert (body(fetched)["items"], body(fetched)["parley"]["whole"]) == ([], True)
 
 
-async def test_revoked_token_is_reported_without_leaking_secrets(caplog: pytest.LogCaptureFixture) -> None:
-    caplog.set_level(logging.DEBUG)
-    with google_api({"primary": Calendar("Ana")}) as server:
-        fetched = await make_connector(server).fetch(CONFIG, {})
-        with pytest.raises(RejectedInputError) as error:
-            await make_connector(server).fetch({"refresh_token": "1//revoked"}, {})
-    assert error.value.code == "access_denied"
-    written = caplog.text + repr(error.value) + repr(error.value.__cause__) + fetched.model_dump_json()
-    assert [secret for secret in ("1//revoked", REFRESH, SECRET, "ya29") if secret in written] == []
-
-
 async def test_unknown_calendar_is_not_found() -> None:
     with google_api({}) as server, pytest.raises(RejectedInputError, match="primary") as error:
         await make_connector(server).fetch(CONFIG, {})
@@ -191,7 +177,6 @@ async def test_unknown_calendar_is_not_found() -> None:
     [
         (error_response(403, "rateLimitExceeded"), None),
         (Answer(429, b"{}", headers={"retry-after": "30"}), 30.0),
-        (Answer(503), None),
         (Answer(200, b"[1]"), None),
         (Answer(302, headers={"location": "http://127.0.0.1:9/"}), None),
     ],
@@ -202,9 +187,20 @@ async def test_temporary_failures_are_retryable(answer: Answer, wait: float | No
     assert (failed.value.retryable, failed.value.context["retry_after_s"]) == (True, wait)
 
 
-async def test_invalid_config_is_rejected_without_requests() -> None:
-    with google_api({}) as server, pytest.raises(RejectedInputError, match="Check the refresh token") as wrong:
-        make_connector(server).validate({"calendar": "a/b", "refresh": "1//secret"})
-    assert (wrong.value.code, server.requests) == ("bad_connection", [])
-    assert "refresh_token" in wrong.value.what_to_do
-    assert "1//secret" not in str(wrong.value)
+class TestGoogleCalendar(ConnectorContract):
+    @pytest.fixture
+    def source(self) -> Iterator[LocalSource]:
+        remote = Calendar("Ana")
+        failures: list[Answer] = []
+        values = {"calendar": "primary", "refresh_token": REFRESH}
+        with google_api({"primary": remote}, failures) as server:
+            yield LocalSource(
+                kind=GOOGLE_CALENDAR,
+                values=values,
+                settings={"base_url": server.base_url, "client_id": CLIENT, "client_secret": SECRET},
+                secrets=[REFRESH, SECRET, ACCESS, "1//revoked"],
+                publish=lambda words: remote.changes.append([event(f"event{len(remote.changes)}", summary=words)]),
+                revoke=lambda: values.update(refresh_token="1//revoked"),
+                disrupt=lambda: failures.append(Answer(503)),
+                now=NOW,
+            )

@@ -1,33 +1,37 @@
 """The LinkedIn connector against a local fake site."""
 
+import json
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
 from importlib.metadata import version
 
 import pytest
 
+from ingestion.connectors.base import ConnectorSettings
+from ingestion.connectors.builtin import LINKEDIN, LinkedInConfig
 from ingestion.connectors.linkedin import LinkedInConnector
 from ingestion.parsers.base import RejectedInputError
-from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from parley.errors import IngestionError
-from parley.settings import WebsiteSettings
+from parley.testing.connectors import ConnectorContract, LocalSource
+from tests.fakes.connectors import make_host
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.web_site import page, redirect, robots, web_site
+from tests.fakes.web_site import Pages, page, redirect, robots, web_site
 
-ANA = {"address": "https://pt.linkedin.com/in/ana-sousa/?trk=share"}
-PROFILE = page("Ana Sousa", head='<link rel="canonical" href="https://pt.linkedin.com/in/ana">')
+ANA = LinkedInConfig(address="https://pt.linkedin.com/in/ana-sousa/?trk=share")
+CANONICAL = '<link rel="canonical" href="https://pt.linkedin.com/in/ana">'
+PROFILE = page("Ana Sousa", head=CANONICAL)
 
 
 def make_connector(site: HttpServer) -> LinkedInConnector:
-    return LinkedInConnector(WebsiteSettings(networks="127.0.0.0/8"), site.base_url)
+    return LinkedInConnector(ConnectorSettings(networks="127.0.0.0/8"), make_host("linkedin"), site.base_url)
 
 
-async def test_public_profile_is_fetched_once_with_own_user_agent() -> None:
+async def test_public_profile_is_fetched_with_own_user_agent() -> None:
     with web_site({"/in/ana-sousa": redirect("/in/ana"), "/in/ana": PROFILE}) as site:
         first = await make_connector(site).fetch(ANA, {})
-        second = await make_connector(site).fetch(ANA, first.cursor)
     [file] = first.files
     assert (file.name, file.data, file.own) == ("https://www.linkedin.com/in/ana-sousa", PROFILE.body, None)
-    assert LinkedInPageParser().can_parse(file.name, file.data)
-    assert second.files == ()
     assert {request.headers["user-agent"] for request in site.requests} == {f"ParleyBot/{version('parley')}"}
 
 
@@ -60,4 +64,24 @@ async def test_retry_after_is_reported(target: str) -> None:
 @pytest.mark.parametrize("address", ["https://evil.example/in/ana", "linkedin.com/company/acme", "in/../feed"])
 def test_only_a_profile_can_be_connected(address: str) -> None:
     with pytest.raises(RejectedInputError, match="not a LinkedIn profile URL"):
-        LinkedInConnector(WebsiteSettings()).validate({"address": address})
+        LinkedInConnector(ConnectorSettings(), make_host("linkedin")).validate(LinkedInConfig(address=address))
+
+
+class TestLinkedIn(ConnectorContract):
+    @pytest.fixture
+    def source(self) -> Iterator[LocalSource]:
+        pages: Pages = {}
+
+        def publish(words: str) -> None:
+            person = json.dumps({"@type": "Person", "name": "Ana Sousa", "description": words})
+            script = f'<script type="application/ld+json">{person}</script>'
+            pages["/in/ana"] = page("Ana Sousa", head=CANONICAL + script)
+
+        with web_site(pages) as site:
+            yield LocalSource(
+                kind=replace(LINKEDIN, connector=partial(LinkedInConnector, base_url=site.base_url)),
+                values={"address": "ana"},
+                publish=publish,
+                revoke=lambda: pages.update({"/in/ana": Answer(999)}),
+                disrupt=lambda: pages.update({"/in/ana": Answer(503)}),
+            )

@@ -1,9 +1,10 @@
 """The Telegram connector against a local fake MTProto server."""
 
 import json
-import logging
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import pytest
@@ -11,12 +12,13 @@ from telethon.tl import functions, types
 
 from ingestion.connectors import telegram
 from ingestion.connectors.base import FetchResult
+from ingestion.connectors.builtin import TELEGRAM, TelegramConfig, TelegramSettings
 from ingestion.connectors.telegram import TelegramConnector
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.chats.telegram import TelegramJsonParser
-from parley.clock import FixedClock
 from parley.errors import IngestionError
-from parley.settings import TelegramSettings
+from parley.testing.connectors import ConnectorContract, LocalSource
+from tests.fakes.connectors import make_host
 from tests.fakes.telegram_api import Group, RpcFailure, TelegramApi, session_at
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
@@ -39,14 +41,17 @@ def choir(*messages: Any, **more: Any) -> Group:
 def make_connector(api: TelegramApi, now: datetime = NOW, **settings: Any) -> TelegramConnector:
     ours = {"api_id": 1, "api_hash": "hash-of-the-server", "server": api.address, **settings}
     server = ours.pop("server")
-    return TelegramConnector(TelegramSettings.model_validate(ours), FixedClock(now), server)
+    return TelegramConnector(TelegramSettings.model_validate(ours), make_host("telegram", now), server)
+
+
+def make_config(session: str, **more: Any) -> TelegramConfig:
+    return TelegramConfig.model_validate({"chat": "choir_club", "session": session, **more})
 
 
 async def poll(
     server: TelegramApi, cursor: dict[str, Any] | None = None, now: datetime = NOW, **more: Any
 ) -> FetchResult:
-    config = {"chat": "choir_club", "session": server.session, **more}
-    return await make_connector(server, now).fetch(config, cursor or {})
+    return await make_connector(server, now).fetch(make_config(server.session, **more), cursor or {})
 
 
 def body(fetched: FetchResult) -> dict[str, Any]:
@@ -113,11 +118,9 @@ async def test_later_poll_fetches_new_messages_with_cached_peer() -> None:
     group = choir(message(1), message(2), username="choir_club")
     async with TelegramApi([group]) as server:
         first = await poll(server)
-        quiet = await poll(server, first.cursor)
         group.messages += [message(4), message(3)]
-        second = await poll(server, quiet.cursor)
-        again = await poll(server, quiet.cursor)
-    assert (message_ids(first), quiet.files, message_ids(second), again) == ([1, 2], (), [3, 4], second)
+        second = await poll(server, first.cursor)
+    assert (message_ids(first), message_ids(second)) == ([1, 2], [3, 4])
     assert len(server.find_requests(functions.contacts.ResolveUsernameRequest)) == 1
 
 
@@ -247,7 +250,7 @@ async def test_lost_access_is_reported() -> None:
 async def test_session_for_other_server_is_rejected() -> None:
     async with TelegramApi([]) as server:
         host, _, port = server.address.rpartition(":")
-        config = {"chat": "choir_club", "session": session_at(host, int(port))}
+        config = make_config(session_at(host, int(port)))
         with pytest.raises(RejectedInputError) as rejected:
             make_connector(server, server=None).validate(config)
     assert (rejected.value.code, server.requests) == ("forbidden_address", [])
@@ -256,29 +259,34 @@ async def test_session_for_other_server_is_rejected() -> None:
 async def test_invalid_config_is_rejected() -> None:
     async with TelegramApi([]) as server:
         with pytest.raises(RejectedInputError) as broken:
-            make_connector(server).validate({"chat": "choir_club", "session": "1-not-a-session"})
+            make_connector(server).validate(make_config("1-not-a-session"))
         with pytest.raises(RejectedInputError, match="needs a session"):
-            make_connector(server).validate({"chat": "choir_club"})
+            make_connector(server).validate(make_config(""))
         with pytest.raises(RejectedInputError) as invited:
-            make_connector(server).validate({"chat": "https://t.me/+AbCdEf", "session": server.session})
+            make_connector(server).validate(make_config(server.session, chat="https://t.me/+AbCdEf"))
     assert [raised.value.code for raised in (broken, invited)] == ["bad_connection"] * 2
 
 
-async def test_unavailable_server_is_retryable() -> None:
-    async with TelegramApi([choir(message(1), username="choir_club")]) as server:
-        server.errors.append(RpcFailure(500, "WORKER_BUSY_TOO_LONG_RETRY"))
-        with pytest.raises(IngestionError) as busy:
-            await poll(server)
+async def test_unreachable_server_is_retryable() -> None:
+    async with TelegramApi([]) as server:
         connector = make_connector(server)
     with pytest.raises(IngestionError) as gone:
-        await connector.fetch({"chat": "choir_club", "session": server.session}, {})
-    assert (busy.value.retryable, gone.value.retryable) == (True, True)
+        await connector.fetch(make_config(server.session), {})
+    assert gone.value.retryable
 
 
-async def test_secrets_and_messages_are_not_logged(caplog: pytest.LogCaptureFixture) -> None:
-    caplog.set_level(logging.DEBUG)
-    async with TelegramApi([choir(message(1, "I like corn."), username="choir_club")]) as server:
-        fetched = await poll(server)
-    written = caplog.text + fetched.model_dump_json()
-    assert [secret for secret in ("hash-of-the-server", server.session) if secret in written] == []
-    assert "I like corn." not in caplog.text
+class TestTelegram(ConnectorContract):
+    @pytest.fixture
+    async def source(self) -> AsyncIterator[LocalSource]:
+        group = choir(username="choir_club")
+        async with TelegramApi([group]) as server:
+            yield LocalSource(
+                kind=replace(TELEGRAM, connector=partial(TelegramConnector, server=server.address)),
+                values={"chat": "choir_club", "session": server.session},
+                settings={"api_id": "1", "api_hash": "hash-of-the-server"},
+                secrets=[server.session, "hash-of-the-server"],
+                publish=lambda words: group.messages.append(message(len(group.messages) + 1, words)),
+                revoke=partial(end_session, server),
+                disrupt=lambda: server.errors.append(RpcFailure(500, "WORKER_BUSY_TOO_LONG_RETRY")),
+                now=NOW,
+            )

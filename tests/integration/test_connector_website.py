@@ -2,16 +2,17 @@
 
 import gzip
 import ssl
-from datetime import UTC, datetime
+from collections.abc import Iterator
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ingestion.parsers.base import ParseOptions, RejectedInputError
-from ingestion.parsers.documents.webpage import WebPageParser
+from ingestion.connectors.builtin import WEBSITE, WebsiteConfig
+from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
+from parley.testing.connectors import ConnectorContract, LocalSource
 from tests.certificates import write_self_signed
 from tests.fakes.http_server import Answer
 from tests.fakes.network import FakeNetwork
@@ -339,17 +340,6 @@ async def test_other_page_errors_are_skipped() -> None:
         assert net.names(await net.crawl()) == ["/", "/a"]
 
 
-async def test_fetched_page_can_be_parsed() -> None:
-    words = "I moved to Lisbon last year and I like to climb on Saturdays. " * 5
-    with web_site({"/about": page(words, head="<title>About me</title>")}) as server:
-        net = FakeNetwork(server)
-        (file,) = (await net.crawl(target="/about")).files
-    parser = WebPageParser()
-    assert parser.can_parse(file.name, file.data)
-    (item,) = parser.parse(file.name, file.data, ParseOptions(now=datetime(2026, 6, 1, tzinfo=UTC))).items
-    assert (item.key, item.text.startswith("I moved to Lisbon")) == (f"page:ana.example:{net.server.port}/about", True)
-
-
 async def test_tls_verifies_host_name(tmp_path: Path) -> None:
     names: list[str | None] = []
     with web_site({"/": page("Hello.")}) as server:
@@ -359,7 +349,7 @@ async def test_tls_verifies_host_name(tmp_path: Path) -> None:
         server.wrap(context)
         net = FakeNetwork(server)
         with pytest.raises(IngestionError) as failed:  # nobody vouches for its certificate
-            await net.website().fetch({"address": f"https://ana.example:{server.port}/"}, {})
+            await net.website().fetch(WebsiteConfig(address=f"https://ana.example:{server.port}/"), {})
     assert (names, failed.value.retryable, server.requests) == (["ana.example"], True, [])
 
 
@@ -370,3 +360,18 @@ async def test_unresponsive_server_times_out() -> None:
         with pytest.raises(IngestionError) as failed:
             await net.crawl(timeout_s=0.2)
     assert failed.value.retryable
+
+
+class TestWebsite(ConnectorContract):
+    @pytest.fixture
+    def source(self) -> Iterator[LocalSource]:
+        pages: Pages = {}
+        with web_site(pages) as site:
+            yield LocalSource(
+                kind=WEBSITE,
+                values={"address": site.base_url},
+                settings={"ports": str(site.port)},
+                publish=lambda words: pages.update({"/": page(f"{words}, and I say so on my own page.")}),
+                revoke=lambda: pages.update({"/": Answer(403)}),
+                disrupt=lambda: pages.update({"/": Answer(503)}),
+            )

@@ -37,7 +37,7 @@ async def read_status(adapters: Adapters) -> IngestionOut:
 
 
 async def poll(adapters: Adapters, fetch: Any) -> None:
-    connectors = {"website": SimpleNamespace(fetch=fetch)}
+    connectors = Mock(fetch=fetch)
     await ConnectorPoller(adapters.connections, adapters.documents, connectors).poll(SITE)
 
 
@@ -66,7 +66,7 @@ async def test_a_poll_that_ends_during_the_request_is_shown_with_its_upload(
 async def test_a_source_is_polled_only_after_its_last_batch(adapters: Adapters, files: tuple[FetchedFile, ...]) -> None:
     before_batches: list[IngestionOut] = []
 
-    async def fetch(_: object, cursor: Mapping[str, int]) -> FetchResult:
+    async def fetch(_kind: str, _values: object, cursor: Mapping[str, int]) -> FetchResult:
         before_batches.append(await read_status(adapters))
         batch = cursor.get("batch", 0) + 1
         return FetchResult(files=files, cursor={"batch": batch}, more=batch < 3)

@@ -2,10 +2,11 @@
 
 import pytest
 
+from ingestion.connectors.builtin import WebsiteConfig, WebsiteSettings
 from ingestion.connectors.web.crawl import CrawlLimits
 from ingestion.connectors.website import WebsiteConnector
 from ingestion.parsers.base import RejectedInputError
-from parley.settings import WebsiteSettings
+from tests.fakes.connectors import make_host
 from tests.fakes.http_server import Answer, Request
 from tests.fakes.network import FakeNetwork
 from tests.fakes.web_site import Pages, page, redirect, robots, web_site
@@ -70,7 +71,8 @@ async def test_sitemap_dns_rebinding_is_blocked() -> None:
     with web_site(pages) as server:
         net = FakeNetwork(server)
         settings = WebsiteSettings.model_validate({"networks": "127.0.0.1/32", "ports": str(server.port)})
-        fetched = await WebsiteConnector(settings, CrawlLimits(), rebound, net.pause).fetch({"address": net.at()}, {})
+        connector = WebsiteConnector(settings, make_host("website"), CrawlLimits(), rebound, net.pause)
+        fetched = await connector.fetch(WebsiteConfig(address=net.at()), {})
     assert (net.names(fetched), net.requested, next(www, None)) == (["/", "/a"], ["/", "/a"], None)
 
 
@@ -86,7 +88,8 @@ async def test_address_is_checked_on_every_connection() -> None:
             return next(answers)
 
         settings = WebsiteSettings.model_validate({"networks": "127.0.0.1/32", "ports": str(server.port)})
-        fetched = await WebsiteConnector(settings, CrawlLimits(), rebound, net.pause).fetch({"address": net.at()}, {})
+        connector = WebsiteConnector(settings, make_host("website"), CrawlLimits(), rebound, net.pause)
+        fetched = await connector.fetch(WebsiteConfig(address=net.at()), {})
     assert (net.names(fetched), net.requested, next(answers, None)) == (["/"], ["/"], None)
 
 
@@ -103,12 +106,12 @@ async def test_unlisted_port_is_rejected() -> None:
 )
 async def test_invalid_url_is_rejected(address: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
-        WebsiteConnector(WebsiteSettings.model_validate({}), CrawlLimits()).validate({"address": address})
+        WebsiteConnector(WebsiteSettings(), make_host("website")).validate(WebsiteConfig(address=address))
     assert rejected.value.code == "bad_connection"
 
 
 @pytest.mark.parametrize("address", ["http://169.254.169.254/latest", "10.0.0.7", "http://127.1/"])
 async def test_private_address_is_rejected_at_once(address: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
-        WebsiteConnector(WebsiteSettings.model_validate({}), CrawlLimits()).validate({"address": address})
+        WebsiteConnector(WebsiteSettings(), make_host("website")).validate(WebsiteConfig(address=address))
     assert rejected.value.code == "forbidden_address"

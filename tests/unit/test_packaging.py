@@ -12,10 +12,10 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
+from ingestion.connectors.kinds import Connectors
 from parley.errors import RequestError
 from parley.extras import EXTRAS
 from parley.settings import REPOSITORY, Settings
-from serving.workers.ingestion_composition import load_connectors
 from tests.cli import run_cli
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
@@ -66,9 +66,8 @@ def test_extras_match_pyproject() -> None:
 @pytest.mark.parametrize("extra", ["caldav", "twitter", "telegram", "google-calendar"])
 async def test_missing_connector_gives_the_install_command(extra: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
-    connector = load_connectors.__wrapped__(Settings())[extra.replace("-", "_")]
     with pytest.raises(RequestError) as raised:
-        await connector.fetch({}, {})
+        await Connectors(Settings()).fetch(extra.replace("-", "_"), {}, {})
     assert f"pip install '.[{extra}]'" in raised.value.what_to_do
 
 
@@ -114,5 +113,5 @@ def test_client_distribution_has_every_module_that_it_imports(tmp_path: Path) ->
 @pytest.mark.parametrize("kind", ["twitter", "telegram", "google_calendar"])
 def test_connector_without_credentials_names_their_settings(kind: str) -> None:
     with pytest.raises(RequestError, match="not set up") as raised:
-        load_connectors.__wrapped__(Settings())[kind].validate({})
-    assert f"PARLEY_{kind.partition('_')[0].upper()}__" in raised.value.what_to_do
+        Connectors(Settings()).open(kind, {})
+    assert f"PARLEY_CONNECTORS__{kind.upper()}__" in raised.value.what_to_do

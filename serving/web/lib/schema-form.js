@@ -1,4 +1,4 @@
-// Build form controls from JSON schemas. A title is a label, and the first example is a placeholder.
+// Build form controls from JSON schemas. A title is a label, a description a hint, and the first example a placeholder.
 // `x-choices` lists pairs of a value and its label, `x-currency` offers the currencies, and `x-hidden` leaves a field out.
 // `x-last` moves it to the end.
 
@@ -23,8 +23,8 @@ export const CURRENCIES = Object.fromEntries(
 /**
  * The keywords that forms use.
  * @typedef {Partial<{
- *   type: string, title: string, const: string, enum: string[], default: unknown, examples: string[], $ref: string,
- *   minimum: number, maximum: number, maxLength: number, required: string[],
+ *   type: string, title: string, description: string, format: string, const: string, enum: string[], default: unknown, examples: string[],
+ *   $ref: string, minimum: number, maximum: number, maxLength: number, required: string[],
  *   items: JsonSchema, anyOf: JsonSchema[], oneOf: JsonSchema[], properties: Record<string, JsonSchema>,
  *   "x-choices": [any, string][], "x-currency": boolean, "x-hidden": boolean, "x-last": boolean,
  * }>} JsonSchema
@@ -167,6 +167,16 @@ export function listChoices(property) {
   return isNullable ? [["", "Any"], ...choices] : choices;
 }
 
+/** @type {Record<string, string>} */
+const INPUT_TYPES = { password: "password", uri: "url" };
+
+/** @type {(make: Control, hint?: string) => Control} */
+const withHint = (make, hint) => (value) => {
+  const part = make(value);
+  if (hint) part.element.append(h("small", hint));
+  return part;
+};
+
 /** @param {JsonSchema} property @param {boolean} [required] */
 function buildControl(property, required) {
   const schema = unwrap(property);
@@ -187,7 +197,8 @@ function buildControl(property, required) {
     }
     default: {
       const build = schema.default === "" ? text : optional;
-      return build(schema.title, { maxlength: schema.maxLength, placeholder: schema.examples?.[0], required });
+      const type = INPUT_TYPES[schema.format ?? ""];
+      return build(schema.title, { type, maxlength: schema.maxLength, placeholder: schema.examples?.[0], required });
     }
   }
 }
@@ -206,7 +217,7 @@ export function buildForm(schema, value) {
   for (const [name, property] of properties) {
     defaults[name] = property.default;
     if (property.const || property["x-hidden"]) continue;
-    controls[name] = buildControl(property, schema.required?.includes(name));
+    controls[name] = withHint(buildControl(property, schema.required?.includes(name)), property.description);
   }
   return record(controls)({ ...defaults, ...value });
 }

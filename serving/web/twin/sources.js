@@ -19,7 +19,7 @@ import {
 import { capitalise, formatDate, formatList, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { loadReleases, openReleases, renderReleaseField } from "../privacy/releases.js";
 import { renderRereading, renderUsage } from "../settings/rereading.js";
-import { CONNECTORS, renderConnectors } from "./connectors.js";
+import { renderConnectors } from "./connectors.js";
 import { renderReview } from "./import-review.js";
 import { renderControls, renderProgress } from "./reading.js";
 
@@ -83,7 +83,9 @@ export async function createSources(me, open, onChange, signal) {
     pollSeconds = isBusy ? busySeconds : IDLE_POLL_SECONDS;
     const state = describeState(uploads, connections);
     redraw(status, state, () => state && tag(state, "fair"));
-    redraw(connected, connections, () => connections.map((connection) => renderConnection(me, connection, reload)));
+    redraw(connected, connections, () =>
+      connections.map((connection) => renderConnection(me, connection, connectors, reload)),
+    );
     for (const upload of uploads) {
       const id = upload.upload_id;
       if (id && !rows.has(id)) rows.set(id, createUploadRow(me, id, upload.files, projects, reload));
@@ -320,8 +322,9 @@ function renderFile({ name, state, needs_answer, source, items, done, since, unt
   );
 }
 
-/** @param {Session} me @param {Api.ConnectionOut} connection @param {Action} reload */
-function renderConnection(me, { kind, name, source, polled_at, reason }, reload) {
+/** @param {Session} me @param {Api.ConnectionOut} connection @param {Api.ConnectorOut[]} connectors @param {Action} reload */
+function renderConnection(me, { kind, name, source, polled_at, reason }, connectors, reload) {
+  const title = connectors.find((connector) => connector.kind === kind)?.title ?? "No longer available on this server";
   const disconnect = () =>
     openFormDialog(
       `Disconnect ${name}?`,
@@ -336,10 +339,7 @@ function renderConnection(me, { kind, name, source, polled_at, reason }, reload)
     "li",
     { "aria-label": name },
     h("p", h("b", name)),
-    h(
-      "small",
-      joinParts(CONNECTORS[kind]?.title, polled_at ? `last checked ${formatTime(polled_at)}` : "being fetched"),
-    ),
+    h("small", joinParts(title, polled_at ? `last checked ${formatTime(polled_at)}` : "being fetched")),
     h("p.error", reason),
     h(
       ".actions.corrections",

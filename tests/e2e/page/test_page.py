@@ -58,8 +58,8 @@ def deployment(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedE
         settings = {
             "PARLEY_AUTH__ISSUER": provider.base_url,
             "PARLEY_AUTH__CLIENT_ID": CLIENT,
-            "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
-            "PARLEY_WEBSITE__PORTS": str(website.port),
+            "PARLEY_CONNECTORS__WEBSITE__NETWORKS": "127.0.0.0/8",
+            "PARLEY_CONNECTORS__WEBSITE__PORTS": str(website.port),
             "PARLEY_PAUSE_SCALE": "0",
             **llm_endpoint.environment,
         }
@@ -278,8 +278,8 @@ def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab:
     deployment.sign_in(tab, "cal", "profile/sources")
     tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("CalDAV")
-    for name, value in {"name": "Home", "url": "https://10.0.0.1/", "username": "cal", "password": "hidden"}.items():
-        tab.page.get_by_role("dialog").locator(f"[name={name}]").fill(value)
+    for label, text in {"Name": "Home", "Address": "https://10.0.0.1/", "User name": "cal", "App pass": "pw"}.items():
+        tab.page.get_by_role("dialog").get_by_label(re.compile(f"^{label}")).fill(text)
     tab.page.get_by_label("Write my decisions").check()
     tab.page.get_by_role("group", name="Where may your twin repeat").get_by_role("checkbox").check()
     tab.check_layout("caldav")

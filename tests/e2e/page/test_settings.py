@@ -61,11 +61,11 @@ def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer,
     tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("Telegram group")
     tab.expect_text("Export chat history")
-    tab.expect_text("PARLEY_TELEGRAM__API_ID")
+    tab.expect_text("PARLEY_CONNECTORS__TELEGRAM__API_ID")
     tab.check_layout("connector-setup")
     tab.press("Close")
     tab.press("Google Calendar")
-    tab.press("Continue with Google")
+    tab.press("Continue with Google Calendar")
     expect(tab.item("primary")).to_contain_text("last checked")
     assert tab.page.url == f"{server.url}/#/profile/sources"
     assert client.http.get(f"/people/{uid}/ingestion").json()["connections"][0]["reason"] is None

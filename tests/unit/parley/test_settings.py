@@ -15,6 +15,9 @@ from parley.settings.groups import FAST_MODELS, STRONG_MODELS
     ("name", "advice"),
     [
         ("PARLEY_SHRE", "Did you mean PARLEY_SHARE"),
+        ("PARLEY_GOOGLE__CLIENT_ID", "Rename it to PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_ID"),
+        ("PARLEY_CALENDARS__NETWORKS", "CONNECTORS__ICAL__NETWORKS and PARLEY_CONNECTORS__CALDAV__NETWORKS"),
+        ("PARLEY_CONNECTORS__NETWORKS", "Use PARLEY_CONNECTORS__<KIND>__<FIELD>"),
         ("PARLEY_AUTH_ISSUER", "Did you mean PARLEY_AUTH__ISSUER"),
         ("PARLEY_LIMITS__ROOMS", "See .env.example"),
         ("PARLEY_BOT__TELEGRM__TOKEN", "an installed service: .*TELEGRAM"),

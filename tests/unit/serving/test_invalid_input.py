@@ -8,7 +8,7 @@ import pytest
 from pydantic import BaseModel, ValidationError, create_model
 
 from ingestion.connectors.base import parse_config
-from ingestion.connectors.twitter import TwitterConfig
+from ingestion.connectors.builtin import TwitterConfig
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import RequestError
 from parley.people import Person
