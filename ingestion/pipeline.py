@@ -19,8 +19,9 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
+from ingestion.parsers.registry import parse_file
 from ingestion.steps.appointments import append_appointments
-from ingestion.steps.parsing import build_author, parse_document, parse_original
+from ingestion.steps.parsing import build_author, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import find_statements
@@ -142,7 +143,7 @@ def preview_file(
         RejectedInputError: If it cannot be parsed.
     """
     now = stores.clock.now()
-    document = parse_document(name, data, stores.build_parse_options(person, now))
+    document = parse_file(name, data, stores.build_parse_options(person, now))
     upload = UploadContext(
         person=build_author(person),
         sha256=hashlib.sha256(data).hexdigest(),

@@ -1,38 +1,23 @@
 """Split an upload into the files to parse.
 
 Media in a zip is skipped by name, without being read. Multi-file exports (X, LinkedIn) stay together as one zip.
-Several mails become one mailbox, and every other member becomes a separate file.
+Several mails become one mailbox, and every other member becomes a separate file. Each format's `Parser` declares which
+of these applies to it.
 """
 
 import mimetypes
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence, Set
-from functools import partial
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from io import BytesIO
 from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
 from ingestion.folders import SINGLE_MAIL_SUFFIXES
 from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
-from ingestion.parsers.assistants import (
-    AssistantJsonParser,
-    ClaudeMemoryParser,
-    GeminiPageParser,
-    read_team,
-    split_conversations,
-)
-from ingestion.parsers.base import ArchiveParser, Parser, RejectedInputError, UnpackedFile
-from ingestion.parsers.calendars.ics import IcsParser
-from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
-from ingestion.parsers.chats.whatsapp import WhatsAppParser
-from ingestion.parsers.documents.webpage import WebPageParser
-from ingestion.parsers.mail.mailboxes import merge_mails, split_mailbox
-from ingestion.parsers.mail.messages import EmailParser
-from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
-from ingestion.parsers.office.parser import OFFICE_SUFFIXES
-from ingestion.parsers.pdf.parser import PdfParser
-from ingestion.parsers.registry import PARSERS, find_parser, validate_file
+from ingestion.parsers.base import Parser, RejectedInputError, UnpackedFile
+from ingestion.parsers.mail.mailboxes import merge_mails
+from ingestion.parsers.registry import ask_parser, detect_parser, find_parser, load_parsers, validate_file
 
 MAX_PARTS = 2_000
 MAX_UNPACKED_BYTES = 10 * MAX_BYTES  # Includes the bytes read only to detect formats.
@@ -40,15 +25,10 @@ _MAX_DEPTH = 2  # zips within zips
 _SNIFF_BYTES = 1 << 20
 _MEDIA_TYPES = ("image", "audio", "video", "font")
 _JUNK = ("__macosx", "thumbs.db", "desktop.ini")
-_INDEX_PAGES = ("archive_browser.html", "your archive.html", "start_here.html", "export_results.html")
-"""Viewer pages of an export. If one is present, all HTML pages but notes count as generated."""
-
 _DATA_FOLDERS = ("data", "messages")  # X and Discord put a README next to these folders.
-_DATA_SUFFIXES = (".json", ".js", ".csv", ".xml")
 _MAILBOX_NAME = "Mails.mbox"
-_UNKNOWN = "unsupported file type"
 
-_ASSISTANT_PARSERS = (AssistantJsonParser, ClaudeMemoryParser, GeminiPageParser)
+_ASSISTANTS = ("assistant", "assistant_export")  # values of `Parser.content`
 _ACCOUNT_FILES = ("chat.html", "user.json", "users.json")  # ChatGPT and Claude put these beside the conversations.
 _EXPORT_FOLDERS = frozenset({"Takeout", "export_data"})  # Google's and Grok's.
 _ASSISTANTS_PART = "part of an assistant's export, author unknown"
@@ -73,23 +53,17 @@ _EXPORT_FOLDER = re.compile(
 )
 """Matches the start of a path that shows it to be the folder of an assistant's export."""
 
-_SINGLE_FILE_PARSERS = (WhatsAppParser, PdfParser, IcsParser)
-"""Parsers that would claim a whole zip because of one member."""
-
-type _Splitter = Callable[[BinaryIO, int], Iterator[bytes]]
-
-_SPLITTERS: dict[type[Parser], _Splitter] = {
-    EmailParser: split_mailbox,
-    AssistantJsonParser: split_conversations,
-}
-"""How files over the size limit are divided."""
-
 
 class _Member(NamedTuple):
     """A file in a zip, and the parser that accepts it."""
 
     name: str
     parser: Parser
+
+    @property
+    def sidecar(self) -> str:
+        """The path at which its sidecar would be, or "" if its format has none."""
+        return self.parser.sidecar and str(PurePosixPath(self.name).with_name(self.parser.sidecar))
 
 
 def merge_mail_folders(files: Sequence[tuple[str, BinaryIO]]) -> list[tuple[str, BinaryIO]]:
@@ -144,11 +118,12 @@ class Unpacker:
 
         Raises:
             RejectedInputError: If a zip cannot be opened, or has no supported files or too many. Also if the file
-                is what an assistant wrote or was shown.
+                is what an assistant wrote or was shown, or is too large and cannot be split.
         """
-        data = self._read_up_to_limit()
-        is_plain = not is_zip(data) or self.name.lower().endswith(OFFICE_SUFFIXES)
-        is_beside = is_plain and self._is_in_export and not isinstance(find_parser(self.name, data), _ASSISTANT_PARSERS)
+        self._file.seek(0)
+        data = self._file.read(self._limit + 1)  # One byte more shows that it is too large.
+        is_plain = not is_zip(data) or _find_by_suffix(self.name) is not None
+        is_beside = is_plain and self._is_in_export and find_parser(self.name, data).content not in _ASSISTANTS
         if is_beside or _NEVER_OWN.search(self.name):
             problem = f"{self.name!r} is left out: it is what an assistant wrote, or was shown."
             raise RejectedInputError("unsupported_type", problem, "Upload a file of your own alone, under a new name.")
@@ -161,8 +136,7 @@ class Unpacker:
         zip_data = data if len(data) <= self._limit else None
 
         count = 0
-        for part in self._unpack_archive(archive, names, zip_data):
-            count += 1
+        for count, part in enumerate(self._unpack_archive(archive, names, zip_data), 1):
             if count > MAX_PARTS:
                 raise RejectedInputError(
                     "too_large", f"{self.name!r} holds more than {MAX_PARTS:,} files to read.", "Split it."
@@ -170,16 +144,18 @@ class Unpacker:
             yield part
 
         if not count:
-            raise self._no_files_error()
+            problem = f"{self.name!r} contains no supported files. {' '.join(self.left_out) or 'It is empty.'}"
+            raise RejectedInputError(
+                "unsupported_type", problem, "Upload a supported export, or upload text files individually."
+            )
 
     def _unpack_plain_file(self, data: bytes) -> Iterator[UnpackedFile]:
         """Yield an upload that is no zip: in pieces if it is too large and can be split, and otherwise whole."""
-        for kind in _SPLITTERS if len(data) > self._limit else ():
-            if kind().can_parse(self.name, data):
-                self._file.seek(0)
-                yield from self._name_pieces(self.name, _SPLITTERS[kind](self._file, self._limit))
-                return
-        yield self._validate(self.name, data)
+        if len(data) > self._limit and (parser := detect_parser(self.name, data)):
+            self._file.seek(0)
+            yield from self._name_pieces(self.name, parser.split(self.name, self._file, self._limit, b""))
+        else:
+            yield self._validate(self.name, data)
 
     def _name_pieces(self, name: str, pieces: Iterable[bytes]) -> Iterator[UnpackedFile]:
         """Yield the pieces of a large export, named "(part 2)" and so on after the first."""
@@ -187,11 +163,6 @@ class Unpacker:
         for number, data in enumerate(pieces, 1):
             part = path.with_stem(f"{path.stem} (part {number})") if number > 1 else path
             yield self._validate(str(part), data)
-
-    def _read_up_to_limit(self) -> bytes:
-        """Read the upload from its start, up to one byte beyond the limit, which shows that it is too large."""
-        self._file.seek(0)
-        return self._file.read(self._limit + 1)
 
     def _validate(self, name: str, data: bytes) -> UnpackedFile:
         """Wrap data as an unpacked file. If it is rejected, the file has the error in place of the data."""
@@ -207,8 +178,7 @@ class Unpacker:
         is_hidden = any(part.startswith(".") for part in path.parts) and not _is_in_maildir(path)
         if is_hidden or any(part.lower() in _JUNK for part in path.parts):
             return True
-        media_type = (mimetypes.guess_type(name)[0] or "").partition("/")[0]
-        if media_type in _MEDIA_TYPES or name.lower().endswith(PICTURE_SUFFIXES + AUDIO_SUFFIXES):
+        if _is_media(name):
             self._skipped["media files"].append(name)
             return True
         if _NEVER_OWN.search(name):
@@ -235,136 +205,100 @@ class Unpacker:
 
     def _unpack_members(self, archive: Archive, names: Sequence[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
         """Yield a zip's members as separate files, except for attachments, duplicates and generated pages."""
-        members: list[_Member] = []
+        parsers: dict[str, Parser | None] = {}
         zips = [name for name in names if name.lower().endswith(".zip")]
         for name in (name for name in names if not name.lower().endswith(".zip")):
+            is_large = archive.size(name) > self._limit
             try:
-                parser = self._find_parser(archive, name)
+                data = archive.read_head(name, _SNIFF_BYTES) if is_large else archive.read(name, self._limit)
+                if data.strip():
+                    parsers[name] = detect_parser(name, data)
+                else:
+                    self._skipped["empty"].append(name)
             except RejectedInputError as error:  # Encrypted, damaged or a zip bomb.
                 yield UnpackedFile(name, b"", error)
-                continue
-            if parser is not None:
-                members.append(_Member(name, parser))
+
+        members = [_Member(name, parser) for name, parser in parsers.items() if parser is not None]
+        sidecars = {member.sidecar for member in members}
+        self._skipped["unsupported file type"] += [name for name in parsers if not (parsers[name] or name in sidecars)]
 
         exports = {PurePosixPath()} if self._is_in_export else find_assistant_folders(archive.names())
         exports |= {PurePosixPath(member.name).parent for member in members if _is_assistant_export(member, names)}
         for name in zips:
             yield from self._unpack_nested(archive, name, exports)
 
-        members = list(self._skip_assistant_files(members, exports))
-        chats = [member for member in members if _is_chat(member.parser)]
-        chats = [chat for chat in chats if not self._skip_duplicate_chat(chat, members)]
-        others = [member for member in members if not _is_chat(member.parser)]
+        members = list(self._skip_unwanted(members, parsers, exports))
+        chats = [member for member in members if member.parser.content == "chat"]
+        others = [member for member in members if member.parser.content != "chat"]
 
         attachments: set[str] = set()
         for chat in chats:
-            part = self._read_member(archive, chat.name)
-            attachments |= {member.name for member in others if _is_attachment(member.name, part.data)}
-            alone = len(chats) == 1 and len(attachments) == len(others)
-            yield self._keep_zipped(archive, chat, zip_data) if alone and part.error is None else part
+            for part in self._read_member(archive, chat):
+                attachments |= {member.name for member in others if _is_attachment(member.name, part.data)}
+                alone = len(chats) == 1 and len(attachments) == len(others)
+                is_whole = part.error is None and not self._must_split(archive, chat)
+                yield self._keep_zipped(archive, chat.parser, part, zip_data) if alone and is_whole else part
         self._skipped["sent in a chat, author unknown"] += sorted(attachments)
 
-        rest = list(self._skip_generated([member for member in others if member.name not in attachments]))
-        mails = [member.name for member in rest if self._is_small_mail(archive, member)]
+        rest = [member for member in others if member.name not in attachments]
+        mails = {mail.name for mail in rest if mail.parser.content == "mail" and not self._must_split(archive, mail)}
         if len(mails) > 1:
             files = ((name, archive.read(name, self._limit)) for name in sorted(mails))
             yield from self._name_pieces(_MAILBOX_NAME, merge_mails(files, self._limit))
-            rest = [member for member in rest if not self._is_small_mail(archive, member)]
+            rest = [member for member in rest if member.name not in mails]
 
         for member in rest:
-            if team := self._read_team(archive, member):
-                yield from self._split_member(archive, member.name, partial(split_conversations, team=team))
-            elif type(member.parser) in _SPLITTERS and archive.size(member.name) > self._limit:
-                yield from self._split_member(archive, member.name, _SPLITTERS[type(member.parser)])
-            else:
-                yield self._read_member(archive, member.name)
+            yield from self._read_member(archive, member)
 
-    def _is_small_mail(self, archive: Archive, member: _Member) -> bool:
-        """Return whether a member holds one or more mails, and need not be split."""
-        return isinstance(member.parser, EmailParser) and archive.size(member.name) <= self._limit
+    def _skip_unwanted(
+        self, members: Sequence[_Member], parsers: Mapping[str, Parser | None], exports: Set[PurePosixPath]
+    ) -> Iterator[_Member]:
+        """Yield the members, but note as left out what a parser does not want, and the rest of an assistant's export.
 
-    def _read_team(self, archive: Archive, member: _Member) -> dict[str, str]:
-        """Return the users in the `users.json` beside an AI assistant's conversations, by ID, or {} if there is none.
+        That is its viewer, what it wrote and what it was shown.
 
-        That file is then no longer reported as left out.
+        Args:
+            parsers: The parser of each file in the zip, or None if its format is unknown.
+            exports: The folders of assistants' exports.
         """
-        users = str(PurePosixPath(member.name).with_name("users.json"))
-        if not isinstance(member.parser, AssistantJsonParser) or users not in archive.names():
-            return {}
-        self._skipped[_UNKNOWN] = [name for name in self._skipped[_UNKNOWN] if name != users]
-        return read_team(archive.read(users, self._limit))
+        reasons: dict[str, str] = {}
+        for parser in load_parsers():
+            reasons |= ask_parser(parser.find_unwanted, parsers) or {}
 
-    def _skip_assistant_files(self, members: Sequence[_Member], folders: Set[PurePosixPath]) -> Iterator[_Member]:
-        """Yield the members, but note the other files in the `folders` of assistants' exports as left out instead.
-
-        They are its viewer, what it wrote and what it was shown. A conversation that is saved among notes is no export.
-        Memories of several accounts are a team's, and describe colleagues too.
-        """
-        memories = [member for member in members if isinstance(member.parser, ClaudeMemoryParser)]
         for member in members:
-            if len(memories) > 1 and member in memories:
-                self._skipped["an assistant's memories of several people"].append(member.name)
-            elif isinstance(member.parser, _ASSISTANT_PARSERS) or folders.isdisjoint(
-                PurePosixPath(member.name).parents
-            ):
-                yield member
-            else:
+            if member.parser.content not in _ASSISTANTS and not exports.isdisjoint(PurePosixPath(member.name).parents):
                 self._skipped[_ASSISTANTS_PART].append(member.name)
+            elif member.name in reasons:
+                self._skipped[reasons[member.name]].append(member.name)
+            else:
+                yield member
 
-    def _skip_duplicate_chat(self, page: _Member, members: Sequence[_Member]) -> bool:
-        """Return whether a Telegram HTML page has a fuller JSON counterpart. If so, note it as left out."""
-        folders = [
-            member.name.rpartition("/")[0] for member in members if isinstance(member.parser, TelegramJsonParser)
-        ]
-        is_duplicate = isinstance(page.parser, TelegramHtmlParser) and any(map(page.name.startswith, folders))
-        self._skipped["the same chat is included as JSON"] += [page.name] if is_duplicate else []
-        return is_duplicate
+    def _must_split(self, archive: Archive, member: _Member) -> bool:
+        """Return whether a member is too large, or has its sidecar beside it."""
+        return archive.size(member.name) > self._limit or member.sidecar in archive.names()
 
-    def _split_member(self, archive: Archive, name: str, split: _Splitter) -> Iterator[UnpackedFile]:
-        """Yield the pieces of a member, or a file with an error if it cannot be unpacked."""
+    def _read_member(self, archive: Archive, member: _Member) -> Iterator[UnpackedFile]:
+        """Yield a member whole, or in the pieces that its parser makes. If that fails, yield a file with the error."""
+        name = member.name
         try:
-            if archive.is_bomb(name):
-                raise RejectedInputError(
-                    "too_large", f"{name!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
-                )
-            with archive.open(name) as file:
-                yield from self._name_pieces(name, split(file, self._limit))
+            if self._must_split(archive, member):
+                sidecar = archive.read(member.sidecar, self._limit) if member.sidecar in archive.names() else b""
+                with archive.open(name) as file:
+                    yield from self._name_pieces(name, member.parser.split(name, file, self._limit, sidecar))
+            else:
+                yield self._validate(name, archive.read(name, self._limit))
         except RejectedInputError as error:
             yield UnpackedFile(name, b"", error)
 
-    def _find_parser(self, archive: Archive, name: str) -> Parser | None:
-        """Return the parser for a member. If it is empty or of an unknown type, note it as left out and return None."""
-        large = archive.size(name) > self._limit
-        data = archive.read_head(name, _SNIFF_BYTES) if large else archive.read(name, self._limit)
-        if not data.strip():
-            self._skipped["empty"].append(name)
-            return None
-
-        try:
-            return find_parser(name, data)
-        except RejectedInputError:
-            self._skipped[_UNKNOWN].append(name)
-            return None
-
-    def _read_member(self, archive: Archive, name: str) -> UnpackedFile:
-        """Read a member whole. If it is too large or rejected, the file has the error in place of the data."""
-        if archive.size(name) > self._limit:
-            message = f"{name!r} in {self.name!r} has {archive.size(name):,} bytes; the limit is {self._limit:,}."
-            return UnpackedFile(name, b"", RejectedInputError("too_large", message, "Export less of it at once."))
-        try:
-            return self._validate(name, archive.read(name, self._limit))
-        except RejectedInputError as error:
-            return UnpackedFile(name, b"", error)
-
-    def _keep_zipped(self, archive: Archive, chat: _Member, zip_data: bytes | None) -> UnpackedFile:
+    def _keep_zipped(
+        self, archive: Archive, parser: Parser, chat: UnpackedFile, zip_data: bytes | None
+    ) -> UnpackedFile:
         """Return a zip's only chat as a zip if its parser supports that, and otherwise unpacked.
 
         The zip's name identifies the chat.
         """
         data = repack_members(archive, [chat.name], self._limit) if zip_data is None else zip_data
-        if chat.parser.can_parse(self.name, data):
-            return self._validate(self.name, data)
-        return self._read_member(archive, chat.name)
+        return self._validate(self.name, data) if isinstance(detect_parser(self.name, data), type(parser)) else chat
 
     def _unpack_nested(self, archive: Archive, name: str, exports: Set[PurePosixPath]) -> Iterator[UnpackedFile]:
         """Yield the files of a zip within the zip, or one with an error if it is too large, too deep or rejected."""
@@ -380,28 +314,6 @@ class Unpacker:
         except RejectedInputError as error:
             yield UnpackedFile(name, b"", error)
 
-    def _skip_generated(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Yield the members, but note an export's README and viewer pages as left out: the user did not write them."""
-        unknown = set(self._skipped.get(_UNKNOWN, ()))
-        has_data = any(name.lower().endswith(_DATA_SUFFIXES) for name in unknown)
-        has_index = any(member.name.lower().endswith(_INDEX_PAGES) for member in members)
-
-        for member in members:
-            path = PurePosixPath(member.name)
-            is_readme = has_data and path.name == "README.txt"
-            # Google Keep saves each note both as a page and as JSON, in a folder whose name may be translated.
-            is_note = path.parent.name == "Keep" or str(path.with_suffix(".json")) in unknown
-            if is_readme or (has_index and isinstance(member.parser, WebPageParser) and not is_note):
-                self._skipped["generated by the exporting program"].append(member.name)
-            else:
-                yield member
-
-    def _no_files_error(self) -> RejectedInputError:
-        """Build the error for a zip without any supported file, which lists what was left out."""
-        message = " ".join(self.left_out) or "It is empty."
-        advice = "Upload a supported export, or upload text files individually."
-        return RejectedInputError("unsupported_type", f"{self.name!r} contains no supported files. {message}", advice)
-
 
 def _find_export(
     archive: Archive, names: Sequence[str], zip_data: bytes | None
@@ -410,21 +322,12 @@ def _find_export(
 
     If `zip_data` is None because the upload is too large, the needed members are zipped anew.
     """
-    everything: bytes | None = zip_data
-    for parser in PARSERS:
-        if isinstance(parser, _SINGLE_FILE_PARSERS):
-            continue
-        if isinstance(parser, ArchiveParser):
-            members = parser.select_members(names)
-            data = (zip_data or repack_members(archive, members, MAX_BYTES)) if members else b""
-        else:
-            members = names
-            if everything is None and sum(map(archive.size, names)) <= MAX_BYTES:
-                everything = repack_members(archive, names, MAX_BYTES)
-            data = everything or b""
-
-        if data and parser.can_parse(archive.name, data):
-            return data, _find_export_root(members) if members is not names else "", members
+    for parser in load_parsers():
+        members = ask_parser(parser.select_members, names)
+        if members and (zip_data or sum(map(archive.size, members)) <= MAX_BYTES):
+            data = zip_data or repack_members(archive, members, MAX_BYTES)
+            if ask_parser(parser.can_parse, archive.name, data):
+                return data, _find_export_root(members), members
     return None
 
 
@@ -439,9 +342,12 @@ def _find_export_root(members: Iterable[str]) -> str:
 
 
 def _is_assistant_export(member: _Member, names: Sequence[str]) -> bool:
-    """Return whether a member holds an AI assistant's conversations and is part of the export of a whole account."""
-    if not isinstance(member.parser, AssistantJsonParser):
-        return isinstance(member.parser, GeminiPageParser)
+    """Return whether a member shows its folder to be an AI assistant's export of a whole account.
+
+    A conversation that is saved among notes does not.
+    """
+    if member.parser.content != "assistant":
+        return member.parser.content == "assistant_export"
     path = PurePosixPath(member.name)
     has_account = any(str(path.with_name(name)) in names for name in _ACCOUNT_FILES)
     return has_account or not _EXPORT_FOLDERS.isdisjoint(path.parts)
@@ -452,9 +358,16 @@ def _is_in_maildir(path: PurePosixPath) -> bool:
     return path.parent.name in ("cur", "new") and path.name[0].isdecimal()
 
 
-def _is_chat(parser: Parser) -> bool:
-    """Return whether a parser reads chat exports, going by its package."""
-    return type(parser).__module__.startswith("ingestion.parsers.chats.")
+def _find_by_suffix(name: str) -> Parser | None:
+    """Return the first parser that declares a file's extension as its own, or None."""
+    return next((parser for parser in load_parsers() if name.lower().endswith(parser.suffixes)), None)
+
+
+def _is_media(name: str) -> bool:
+    """Return whether a file is a picture, a recording or the like. The parser of its extension knows best."""
+    if parser := _find_by_suffix(name):
+        return parser.content == "media"
+    return (mimetypes.guess_type(name)[0] or "").startswith(_MEDIA_TYPES)
 
 
 def _is_attachment(member: str, chat: bytes) -> bool:

@@ -52,7 +52,7 @@ url=$("$parley" serve --json | client/bin/python -c 'import json, sys; print(jso
 "$parley" people add ben
 "$parley" chat ana "I am allergic to peanuts."
 echo "I love satay. I like pizza." >notes.md
-"$parley" import --person ben notes.md
+"$parley" import --person ben notes.md  # The parsers are found only through the wheel's entry points.
 "$parley" decide "Dinner: satay or pizza?" --with ana --with ben >result
 cat result
 grep -qxF "Decided: pizza." result

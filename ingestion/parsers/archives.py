@@ -3,7 +3,7 @@
 import re
 import unicodedata
 import zipfile
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Collection, Generator, Sequence
 from contextlib import contextmanager
 from io import BytesIO
 from typing import BinaryIO, cast
@@ -56,9 +56,9 @@ class Archive:
         if self._infos and all(map(self._is_encrypted, self._infos)):
             raise RejectedInputError("encrypted", f"{name!r} is encrypted.", "Unpack it and upload what is inside.")
 
-    def names(self) -> Iterator[str]:
-        """Iterate over member paths, excluding directories."""
-        return iter(self._infos)
+    def names(self) -> Collection[str]:
+        """Return the member paths in their order, excluding directories."""
+        return self._infos.keys()
 
     def size(self, member: str) -> int:
         """Return a member's declared uncompressed size in bytes."""
@@ -74,14 +74,17 @@ class Archive:
         """Open a member as a stream, without size limits.
 
         Raises:
-            RejectedInputError: If the member is encrypted or turns out to be damaged.
+            RejectedInputError: If the member is encrypted, is a zip bomb or turns out to be damaged.
         """
         if self._is_encrypted(member):
             raise RejectedInputError(
                 "encrypted", f"{member!r} in {self.name!r} is encrypted.", "Unpack it and upload it alone."
             )
+        info = self._infos[member]
+        if info.file_size > max(_HARMLESS_BYTES, info.compress_size * MAX_COMPRESSION_RATIO):
+            raise self._too_large_error(member)
         try:
-            with self._zip.open(self._infos[member]) as file:
+            with self._zip.open(info) as file:  # It stops at the declared size.
                 yield cast(BinaryIO, file)
         except RejectedInputError:
             raise
@@ -89,11 +92,6 @@ class Archive:
             raise RejectedInputError(
                 "malformed", f"{member!r} in {self.name!r} is damaged.", "Download the archive again."
             ) from cause
-
-    def is_bomb(self, member: str) -> bool:
-        """Return whether a member looks like a zip bomb: it unpacks to over 1 MiB, beyond `MAX_COMPRESSION_RATIO`."""
-        info = self._infos[member]
-        return info.file_size > max(_HARMLESS_BYTES, info.compress_size * MAX_COMPRESSION_RATIO)
 
     def _is_encrypted(self, member: str) -> bool:
         return bool(self._infos[member].flag_bits & 0x1)
@@ -109,16 +107,17 @@ class Archive:
         Raises:
             RejectedInputError: If it exceeds `limit` bytes, the compression ratio limit or the archive's total budget.
         """
-        info = self._infos[member]
-        max_size = min(limit, self._remaining_bytes, max(_HARMLESS_BYTES, info.compress_size * MAX_COMPRESSION_RATIO))
-
+        max_size = min(limit, self._remaining_bytes)
         data = self.read_head(member, max_size + 1)
         self._remaining_bytes -= len(data)
         if len(data) > max_size:
-            raise RejectedInputError(
-                "too_large", f"{member!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
-            )
+            raise self._too_large_error(member)
         return data
+
+    def _too_large_error(self, member: str) -> RejectedInputError:
+        return RejectedInputError(
+            "too_large", f"{member!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
+        )
 
 
 def _index_by_name(infos: Sequence[zipfile.ZipInfo]) -> dict[str, zipfile.ZipInfo]:

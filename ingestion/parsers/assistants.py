@@ -8,13 +8,21 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
-from typing import BinaryIO
+from typing import BinaryIO, override
 from zoneinfo import ZoneInfo
 
 import ijson
 from lxml import html
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    Parser,
+    ParserPriority,
+    RejectedInputError,
+    TextBuilder,
+    clean_text,
+)
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -175,14 +183,18 @@ class AssistantTurns:
         return from_unix_time(number / 1000 if number > _MIN_MILLISECONDS else number)
 
 
-class AssistantTextParser:
+class AssistantTextParser(Parser):
     """Parser for text with a line such as "You said:" or "## Assistant" above each turn."""
 
+    priority = ParserPriority.GUESS
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a text or Markdown file labels turns of both roles, or starts with Perplexity's logo."""
         head = decode_head(data, _PAGE_SNIFF_BYTES) if get_suffix(name) in MARKDOWN_SUFFIXES | TEXT_SUFFIXES else ""
         return bool(_find_role_pattern(head) or _PERPLEXITY_LOGO.match(head))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per turn."""
         turns = AssistantTurns(options)
@@ -208,14 +220,16 @@ def _find_role_pattern(text: str) -> re.Pattern[str] | None:
     return None
 
 
-class CopilotParser:
+class CopilotParser(Parser):
     """Parser for the activity history from Microsoft's privacy dashboard."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a CSV whose first row has Copilot's column names."""
         head = decode_head(data, 200).removeprefix("\ufeff")
         return get_suffix(name) == ".csv" and find_header_row(head, _COPILOT_COLUMNS) == 0
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per row."""
         turns = AssistantTurns(options)
@@ -225,13 +239,17 @@ class CopilotParser:
         return turns.build_document(name, "text/csv")
 
 
-class GeminiPageParser:
+class GeminiPageParser(Parser):
     """Parser for Gemini's "My Activity" page in Google Takeout."""
 
+    content = "assistant_export"
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is an HTML page with an activity whose title names Gemini or Bard."""
         return get_suffix(name) == ".html" and _GEMINI_PAGE.search(decode_head(data, _PAGE_SNIFF_BYTES)) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse each entry: a prompt, a line with its time, and the answer."""
         turns = AssistantTurns(options)
@@ -282,14 +300,18 @@ def _mark_line_ends(markup: str) -> str:
     return _LINE_END.sub("\\g<0>\n", markup)
 
 
-class ClaudeMemoryParser:
+class ClaudeMemoryParser(Parser):
     """Parser for the memories in Claude's export, which are the assistant's account of its user."""
 
+    content = "assistant"
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file holds the memories of one account. A team's would describe colleagues too."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) == ".json" else ""
         return bool(_MEMORY_KEY.search(head)) and len(_list_records(try_parse_json(data))) == 1
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the general memory, that of each project and each file as one text, whose heading says what it is."""
         [account] = _list_records(try_parse_json(data))
@@ -306,16 +328,28 @@ class ClaudeMemoryParser:
             name=name, media_type="application/json", text=builder.text, text_is_upload=False, source="text"
         )
 
+    @override
+    def find_unwanted(self, members: Mapping[str, Parser | None]) -> dict[str, str]:
+        """Return all memories if there are several. They are then a team's, and describe colleagues too."""
+        memories = [name for name, parser in members.items() if isinstance(parser, ClaudeMemoryParser)]
+        return dict.fromkeys(memories, "an assistant's memories of several people") if len(memories) > 1 else {}
 
-class AssistantJsonParser:
+
+class AssistantJsonParser(Parser):
     """Parser for conversations with an assistant in JSON or JSON Lines."""
 
+    priority = ParserPriority.GUESS
+    content = "assistant"
+    sidecar = "users.json"
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file's first MiB has JSON keys for a message's role and its content."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", ".txt", "") else ""
         is_text = get_suffix(name) == ".txt" and not head.startswith("{")  # Google Workspace saves JSON as text.
         return bool(not is_text and _SIGNATURE.search(head) and _CONTENT_KEY.search(head))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse each conversation as the user last saw it, without attachments, reasoning or tool calls."""
         turns = AssistantTurns(options)
@@ -335,6 +369,11 @@ class AssistantJsonParser:
         document = turns.build_document(name, "application/json")
         return document.replace(saved_by=split_author(get_str(loaded[0], _OWNER))[0])
 
+    @override
+    def split(self, name: str, file: BinaryIO, limit: int, sidecar: bytes) -> Iterator[bytes]:
+        """Stream the conversations as shorter lists, marked with the names of their users from Claude's users.json."""
+        return split_conversations(file, limit, _read_team(sidecar))
+
 
 def _read_activity(record: Record) -> tuple[str, str, object]:
     """Return the title, the answer as plain text, and the time of an entry in Google's activity log."""
@@ -347,18 +386,17 @@ def _list_records(value: object) -> list[Record]:
     return as_records(value) or as_records([value])
 
 
-def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | None = None) -> Iterator[bytes]:
+def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str]) -> Iterator[bytes]:
     """Stream a JSON list as lists of at most `limit` bytes. A longer element gets a list of its own.
 
     If the list has several users, each conversation is marked with its own, since one part may hold only a colleague's.
 
     Args:
-        team: The result of `read_team`, if the export lists its users.
+        team: The result of `_read_team`. It is empty unless the export lists its users.
 
     Raises:
         RejectedInputError: If the file is not a complete list.
     """
-    team = team or {}
     batch: list[bytes] = []
     size = 1
     try:
@@ -392,7 +430,7 @@ def _has_several_users(file: BinaryIO) -> bool:
     return len(users - {""}) > 1
 
 
-def read_team(users: bytes) -> dict[str, str]:
+def _read_team(users: bytes) -> dict[str, str]:
     """Map the account IDs in Claude's users.json to names such as "Ana Sousa (@ana@quay.example)"."""
     return {
         get_str(user, "uuid"): format_author(get_str(user, "full_name"), get_str(user, "email_address"))

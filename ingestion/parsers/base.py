@@ -1,10 +1,11 @@
 """The parser interface with its options, result types and error."""
 
+from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
-from enum import StrEnum
-from typing import Literal, NamedTuple, Protocol, Self, override, runtime_checkable
+from enum import IntEnum, StrEnum
+from typing import BinaryIO, Literal, NamedTuple, Self, override
 
 from pydantic import AwareDatetime, Field
 
@@ -297,34 +298,103 @@ def describe_skipped(counts: Mapping[str, int]) -> list[str]:
     return [f"{what} were left out: {count:,}." for what, count in counts.items() if count]
 
 
-class Parser(Protocol):
-    """A parser for one file format."""
+class ParserPriority(IntEnum):
+    """When a parser is asked about a file. The first one that accepts the file reads it.
+
+    Lower numbers come first, and equal ones in the alphabetical order of their entry points' names.
+    To come just before the parsers of a level, subtract from it: `ParserPriority.GUESS - 1`.
+
+    Attributes:
+        STANDARD: A standard format that may quote any other, as a mail may quote a chat.
+        EXPORT: What one program writes, known by a mark that other files lack. Most parsers belong here.
+        GUESS: A format that is known only by its looks, such as any HTML, or any JSON with speakers and texts.
+        FALLBACK: Whatever has a common extension, such as ".txt" or ".csv".
+    """
+
+    STANDARD = 100
+    EXPORT = 200
+    GUESS = 300
+    FALLBACK = 400
+
+
+class Parser(ABC):
+    """Reads one file format. A package offers it with an entry point in the group `parley.parsers`.
+
+    Implement `parse`, and either set `suffixes` or implement `can_parse`. The rest is optional. One instance serves all
+    threads of a process, so keep no state. `parley.testing.parsers.ParserContract` tests what the import relies on.
+
+    Attributes:
+        priority: When it is asked about a file.
+        suffixes: Extensions that belong to this format alone, in lower case and with the dot. A file that has one is
+            never opened as a zip, even if it is one, as an ".epub" is.
+        content: What its files hold. This decides what becomes of them and their neighbours in a zip:
+
+            - "document": Each is imported by itself.
+            - "media": Pictures and recordings with its `suffixes` are left out, since their author is unknown.
+            - "mail": Internet mails (RFC 5322) are merged into one mailbox.
+            - "chat": The files that it mentions by name are left out, since anybody may have sent them.
+            - "assistant": A conversation with an AI assistant. If an account's files are beside it, its folder is an
+              export, whose other files are left out: the assistant wrote them, or was shown them.
+            - "assistant_export": The same, for a file that is only ever found in such an export.
+        sidecar: The name of a file beside this one that `split` needs, such as "users.json".
+    """
+
+    priority: int = ParserPriority.EXPORT
+    suffixes: tuple[str, ...] = ()
+    content: Literal["document", "media", "mail", "chat", "assistant", "assistant_export"] = "document"
+    sidecar: str = ""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format, judging by its content first and then its name."""
+        """Return whether a file is in this format. By default, that is whether it has one of the `suffixes`.
 
+        It is asked about files of every format, so it must be quick. An exception is logged, and counts as no.
+
+        Args:
+            name: The file's name, with its folders if it comes from a zip, or the URL of a fetched page.
+            data: Its content, or only the start of it if the file is over the size limit.
+        """
+        return name.lower().endswith(self.suffixes)
+
+    def validate(self, name: str, data: bytes) -> None:  # noqa: B027
+        """Raise `RejectedInputError` if a quick check shows that `parse` would fail. The uploader waits for this."""
+
+    @abstractmethod
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the whole file.
+        """Parse the whole file. The same arguments must give the same result, because an import may be repeated.
 
         Raises:
             RejectedInputError: If it is damaged, empty or exceeds a limit.
         """
 
+    def split(self, name: str, file: BinaryIO, limit: int, sidecar: bytes) -> Iterator[bytes]:
+        """Stream a file as smaller files of the same format, each of at most `limit` bytes.
 
-@runtime_checkable
-class ValidatingParser(Parser, Protocol):
-    """A parser that can reject some files cheaply at upload time."""
+        It is called if the file is over the size limit, or if its `sidecar` is beside it in a zip.
 
-    def validate(self, name: str, data: bytes) -> None:
-        """Raise `RejectedInputError` if a quick check shows that the file cannot be parsed."""
+        Args:
+            sidecar: The content of that file, or nothing.
 
-
-@runtime_checkable
-class ArchiveParser(Parser, Protocol):
-    """A parser for a zip export whose members must be parsed together."""
+        Raises:
+            RejectedInputError: If the file cannot be split, which is the default.
+        """
+        raise size_limit_error(name, limit)
 
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
-        """Return the members this parser needs, or none if the zip is not its kind of export."""
+        """Return the paths in a zip that must be parsed together, or none if the zip is not this format's export.
+
+        `can_parse` and `parse` then get a zip that has at least these. Other files in their folder are left out.
+        """
+        return ()
+
+    def find_unwanted(self, members: Mapping[str, "Parser | None"]) -> dict[str, str]:
+        """Return the paths to leave out of a zip, each with a reason for the uploader. It is asked about every zip.
+
+        For example, `{"chat/messages.html": "the same chat is included as JSON"}`.
+
+        Args:
+            members: The parser of each path in the zip, or None if its format is unknown.
+        """
+        return {}
 
 
 class UnpackedFile(NamedTuple):
@@ -381,6 +451,13 @@ def clean_text(text: str) -> str:
 def clean_line(text: str, max_length: int = 300) -> str:
     """Clean a name or title, collapse its whitespace and truncate it to `max_length` characters."""
     return " ".join(clean_text(text[: max_length * 8]).split())[:max_length].strip()
+
+
+def size_limit_error(name: str, limit: int) -> RejectedInputError:
+    """Build the error for a file of more than `limit` bytes."""
+    return RejectedInputError(
+        "too_large", f"{name!r} is over the limit of {limit:,} bytes.", "Split the file or upload a smaller export."
+    )
 
 
 def text_limit_error(name: str, options: ParseOptions) -> RejectedInputError:

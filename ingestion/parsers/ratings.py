@@ -10,12 +10,20 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from pathlib import PurePosixPath
-from typing import NamedTuple
+from typing import NamedTuple, override
 
 from defusedxml import ElementTree
 from lxml import html
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, StructuredFact, TextBuilder, clean_line, clean_text
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    Parser,
+    StructuredFact,
+    TextBuilder,
+    clean_line,
+    clean_text,
+)
 from ingestion.parsers.documents.text import decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import as_list, as_records, get_first, get_record, try_parse_json
 from parley.attributes import Category
@@ -282,9 +290,10 @@ def _find_date(record: Fields, today: date) -> date | None:
     return min(day, today) if day.year >= 1900 else None
 
 
-class RatingsParser:
+class RatingsParser(Parser):
     """Parser for lists of rated or saved things."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a JSON, XML or Yelp file has a person's ratings, or is from Google Maps or MyAnimeList."""
         head = decode_head(data, _SNIFF_BYTES) if _FILE_NAME.search(name) and "://" not in name else ""
@@ -292,6 +301,7 @@ class RatingsParser:
             return bool(_read_records(name, data))
         return bool(_RATING_KEY.search(head) and find_layouts(name, _read_records(name, data)))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Make a preference of each rating. What was only saved is searchable, but is no preference."""
         builder = TextBuilder(name, options)

@@ -1,100 +1,61 @@
-"""Detect a file's format, and dispatch it to the matching parser."""
+"""Load the parsers, which are plug-ins, and give each file to the first one that accepts it."""
 
 import logging
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from contextlib import contextmanager
+from functools import cache
 
-from ingestion.parsers.assistants import (
-    AssistantJsonParser,
-    AssistantTextParser,
-    ClaudeMemoryParser,
-    CopilotParser,
-    GeminiPageParser,
-)
 from ingestion.parsers.base import (
     ParsedDocument,
     ParseOptions,
     Parser,
+    ParserPriority,
     RejectedInputError,
-    ValidatingParser,
     clean_text,
+    size_limit_error,
 )
-from ingestion.parsers.calendars.google import GoogleCalendarParser
-from ingestion.parsers.calendars.ics import IcsParser
-from ingestion.parsers.calendars.outlook_csv import OutlookCsvParser
-from ingestion.parsers.chats.discord import DiscordJsonParser, DiscordPackageParser, DiscordTextParser
-from ingestion.parsers.chats.discord_html import DiscordHtmlParser
-from ingestion.parsers.chats.imessage import IMessageHtmlParser, IMessageTextParser
-from ingestion.parsers.chats.messenger import MessengerHtmlParser, MessengerJsonParser
-from ingestion.parsers.chats.signal import SignalParser
-from ingestion.parsers.chats.slack import SlackParser
-from ingestion.parsers.chats.sms import SmsParser
-from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
-from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser
-from ingestion.parsers.chats.whatsapp import WhatsAppParser
-from ingestion.parsers.chats.zoom import ZoomChatParser
 from ingestion.parsers.dating import date_document
-from ingestion.parsers.documents.table import TableParser
-from ingestion.parsers.documents.text import UTF16_BOMS, TextParser, decode_text
-from ingestion.parsers.documents.webpage import WebPageParser
-from ingestion.parsers.mail.messages import EmailParser
-from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
-from ingestion.parsers.meetings.turns import CaptionParser, MeetingJsonParser
-from ingestion.parsers.office.parser import OfficeParser
-from ingestion.parsers.pdf.parser import PdfParser
-from ingestion.parsers.profiles.contacts import VCardParser
-from ingestion.parsers.profiles.linkedin import LinkedInExportParser
-from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
-from ingestion.parsers.ratings import RatingsParser
-from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
+from ingestion.parsers.documents.text import UTF16_BOMS, decode_text
 from parley.errors import ServerError
+from parley.plugins import load_plugins
 
 log = logging.getLogger(__name__)
 
 
-PARSERS: tuple[Parser, ...] = (
-    PdfParser(),
-    OfficeParser(),
-    VCardParser(),
-    CaptionParser(),
-    EmailParser(),
-    IcsParser(),
-    GoogleCalendarParser(),
-    OutlookCsvParser(),
-    TwitterArchiveParser(),
-    TwitterApiParser(),
-    LinkedInExportParser(),
-    LinkedInPageParser(),
-    TelegramHtmlParser(),
-    DiscordHtmlParser(),
-    MessengerHtmlParser(),
-    IMessageHtmlParser(),
-    GeminiPageParser(),
-    RatingsParser(),
-    UnsupportedHtmlChatParser(),
-    WebPageParser(),
-    WhatsAppParser(),
-    TelegramJsonParser(),
-    DiscordJsonParser(),
-    DiscordPackageParser(),
-    SmsParser(),
-    DiscordTextParser(),
-    IMessageTextParser(),
-    MessengerJsonParser(),
-    SignalParser(),
-    SlackParser(),
-    ClaudeMemoryParser(),
-    AssistantJsonParser(),
-    AssistantTextParser(),
-    CopilotParser(),
-    MeetingJsonParser(),
-    ZoomChatParser(),
-    TableParser(),
-    TextParser(),
-    PictureParser(),
-    VoiceNoteParser(),
-)
-"""Tried in order, so specific formats come before the generic ones that would also accept them."""
+@cache
+def load_parsers() -> tuple[Parser, ...]:
+    """Return the installed parsers in the order in which they are asked. The first call imports them all.
+
+    Raises:
+        RejectedInputError: With code `not_configured` if Parley's own are missing.
+    """
+    parsers = load_plugins("parley.parsers", Parser)
+    if "text" not in parsers:
+        raise RejectedInputError(
+            "not_configured",
+            "No file can be read, because Parley is not installed, or was updated without being installed again.",
+            "In Parley's folder, run `make install` or `pip install -e .`. Then restart it.",
+        )
+    return tuple(parsers[name] for name in sorted(parsers, key=lambda name: (parsers[name].priority, name)))
+
+
+def ask_parser[**P, T](method: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T | None:
+    """Call a method with which a parser looks at files of any format. If it fails, log that and return None.
+
+    Otherwise, one faulty plug-in would stop the import of every format.
+    """
+    try:
+        return method(*args, **kwargs)
+    except MemoryError:  # A later parser could take a chat for the uploader's own text.
+        raise
+    except Exception as error:  # noqa: BLE001
+        log.warning("a parser failed to look at a file", extra={"error": f"{method}: {type(error).__name__}"})
+        return None
+
+
+def detect_parser(name: str, data: bytes) -> Parser | None:
+    """Return the first parser that accepts a file, or None."""
+    return next((parser for parser in load_parsers() if ask_parser(parser.can_parse, name, data)), None)
 
 
 def find_parser(name: str, data: bytes) -> Parser:
@@ -103,9 +64,8 @@ def find_parser(name: str, data: bytes) -> Parser:
     Raises:
         RejectedInputError: With code `unsupported_type` if there is none.
     """
-    for parser in PARSERS:
-        if parser.can_parse(name, data):
-            return parser
+    if parser := detect_parser(name, data):
+        return parser
     raise RejectedInputError(
         "unsupported_type",
         f"{name!r} has an unsupported file type.",
@@ -127,18 +87,12 @@ def validate_file(name: str, data: bytes, limit: int) -> None:
         RejectedInputError: If the file is too large, empty, encrypted or of an unsupported type.
     """
     if len(data) > limit:
-        raise RejectedInputError(
-            "too_large",
-            f"{name!r} has {len(data):,} bytes; the limit is {limit:,}.",
-            "Split the file or upload a smaller export.",
-        )
+        raise size_limit_error(name, limit)
     if not data.strip(b"\x00 \t\r\n\xef\xbb\xbf\xff\xfe"):
         raise RejectedInputError("empty", f"{name!r} is empty.", "Upload a file with something in it.")
 
     with _reject_on_error(name):
-        parser = find_parser(name, data)
-        if isinstance(parser, ValidatingParser):
-            parser.validate(name, data)
+        find_parser(name, data).validate(name, data)
 
 
 def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -152,7 +106,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
 
     with _reject_on_error(name):
         parser = find_parser(name, data)
-        if data.startswith(UTF16_BOMS) and isinstance(parser, WebPageParser | TableParser):
+        if data.startswith(UTF16_BOMS) and parser.priority > ParserPriority.EXPORT:
             # Most exports are recognised by their UTF-8 bytes, but Excel and Notepad may have saved them again.
             converted = decode_text(name, data)[0].encode()
             if (specific := find_parser(name, converted)) is not parser:

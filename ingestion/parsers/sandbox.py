@@ -15,14 +15,13 @@ from typing import Any, NamedTuple
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 
-_ROOT = Path(__file__).resolve().parents[2]
 _READY = b"ready\n"
 _MIB = 1 << 20
 _ENVIRONMENT = {"ORT_DISABLE_TELEMETRY": "1", "OPENBLAS_NUM_THREADS": "1"}  # For speech recognition.
 
 _BOOT = """
-import sys
-sys.path.insert(0, sys.argv[1])
+import json, sys
+sys.path[:] = json.loads(sys.argv[1])
 from ingestion.parsers.sandbox_child import main
 main(sys.argv[2:])
 """
@@ -53,7 +52,7 @@ def run_sandboxed(
 
     Args:
         name: File name for error messages.
-        function: "module:name", relative to `ingestion.parsers`.
+        function: "package.module:name". The child imports that module, so it should import little.
         data: File content.
         options: JSON-serialisable arguments.
         limits: Resource limits of the child.
@@ -64,7 +63,8 @@ def run_sandboxed(
         IngestionError: Retryable, if the child could not be started.
     """
     payload = json.dumps({"function": function, "options": dict(options)}).encode() + b"\n" + data
-    child = _start_child([str(_ROOT), str(limits.cpu_s), str(limits.memory)])
+    search_path = [str(Path(folder).resolve()) for folder in sys.path]  # An isolated child ignores PYTHONPATH.
+    child = _start_child([json.dumps(search_path), str(limits.cpu_s), str(limits.memory)])
     with child:
         try:
             output, _ = child.communicate(payload, timeout=limits.wall_s)

@@ -25,7 +25,7 @@ def main(arguments: list[str]) -> None:
     """
     request = json.loads(sys.stdin.buffer.readline())
     module, _, name = request["function"].partition(":")
-    function = getattr(importlib.import_module(f"ingestion.parsers.{module}"), name)
+    function = getattr(importlib.import_module(module), name)
     sys.dont_write_bytecode = True  # Set after the import, so that the parser's bytecode gets cached.
 
     _apply_limits(*(int(argument) for argument in arguments))
@@ -59,13 +59,6 @@ def _call_parser(function: Any, data: bytes, options: dict[str, Any]) -> dict[st
     try:
         return {"answer": function(data, options)}
     except Exception as error:  # noqa: BLE001  The parent interprets the exception name.
-        return _encode_rejection(error) or {"failed": type(error).__name__}
-
-
-def _encode_rejection(error: Exception) -> dict[str, Any] | None:
-    """Encode an exception that has a code and advice; None for any other."""
-    code = getattr(error, "code", None)
-    advice = getattr(error, "what_to_do", None)
-    if not isinstance(code, str) or not isinstance(advice, str):
-        return None
-    return {"code": code, "message": str(error), "advice": advice}
+        if hasattr(error, "code") and hasattr(error, "what_to_do"):  # `RejectedInputError` is slow to import.
+            return {"code": error.code, "message": str(error), "advice": error.what_to_do}
+        return {"failed": type(error).__name__}

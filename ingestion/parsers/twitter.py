@@ -8,13 +8,14 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import Any, override
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import (
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
     RejectedInputError,
     ReplyTo,
     SkipReason,
@@ -221,21 +222,24 @@ def _find_original_id(current_id: int, versions: object, initial: object = None)
     return min([current_id, *known])
 
 
-class TwitterArchiveParser:
+class TwitterArchiveParser(Parser):
     """Parser for X archives, detected by `window.YTD` or member names. All tweets are the user's."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a zip with a tweets file, or starts like a script from X's archive."""
         if is_zip(data):
             return any(map(_TWEETS.search, list_members(name, data)))
         return _match_signature(data) is not None
 
+    @override
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the tweet, note and account files, or none if there are no tweets."""
         if not any(map(_TWEETS.search, members)):
             return ()
         return [member for member in members if any(kind.search(member) for kind in (_TWEETS, _NOTES, _ACCOUNT))]
 
+    @override
     def validate(self, name: str, data: bytes) -> None:
         """Reject a single archive file that does not hold tweets."""
         if (match := _match_signature(data)) and match["what"] not in _STANDALONE_KINDS:
@@ -245,6 +249,7 @@ class TwitterArchiveParser:
                 "Upload the whole zip.",
             )
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse posts, replies and reposts, skipping deleted tweets, likes and direct messages."""
         upload = _Upload(name, data)
@@ -431,14 +436,16 @@ def _parse_created_at(text: str) -> datetime | None:
         return parse_utc_timestamp(text)
 
 
-class TwitterApiParser:
+class TwitterApiParser(Parser):
     """Parser for one response page or a list of them, detected by fields unique to this API."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is JSON with the key "edit_history_tweet_ids" or "result_count"."""
         head = data[:64].removeprefix(b"\xef\xbb\xbf").lstrip()
         return head.startswith((b"{", b"[")) and _API_FIELDS.search(data) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse tweets with the same keys, kinds and texts as in the archive.
 

@@ -9,7 +9,8 @@ from ingestion.events.authorship import adapt_upload
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, RejectedInputError
+from ingestion.parsers.registry import parse_file
 from ingestion.replacements.messages import match_messages
 from ingestion.steps.stores import IngestionStores
 from memory.journal.file_queries import FileAuthors
@@ -91,13 +92,6 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     return ParsedFile(job, document, upload, items, head, chunks)
 
 
-def parse_document(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-    """Parse a file of any supported format, loading the parsers on first use."""
-    from ingestion.parsers.registry import parse_file  # The scheduler imports this module, but only workers parse.
-
-    return parse_file(name, data, options)
-
-
 def build_author(person: Person) -> Author:
     """Describe a person as the author whose words are looked for in a file."""
     return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
@@ -110,7 +104,7 @@ async def _load_document(stores: IngestionStores, job: FileJob, person: Person) 
         raise IngestionError(f"the stored original of {job.name!r} is damaged")
 
     options = stores.build_parse_options(person, job.uploaded_at)
-    return await asyncio.to_thread(parse_document, job.name, data, options)
+    return await asyncio.to_thread(parse_file, job.name, data, options)
 
 
 async def _reject_if_offsets_moved(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:

@@ -7,6 +7,7 @@ import multiprocessing
 import os
 import sys
 from collections.abc import Mapping
+from importlib.metadata import entry_points
 
 import serve_app
 from parley.settings import REPOSITORY, Settings, load_settings
@@ -24,7 +25,8 @@ _PRELOADED = [
     "serving.workers.scheduler",
     "serving.workers.tasks",
     "graph.graphiti_graph",
-    "ingestion.parsers.registry",
+    "ingestion.unpacking",
+    *(entry.module for entry in entry_points(group="parley.parsers") if entry.module.startswith("ingestion.")),
     "memory.retrieval.mem0_store",
     "negotiation.twins.group_chat",
     "parley.llm.provider",

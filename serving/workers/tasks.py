@@ -6,7 +6,6 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property, partial
-from importlib import import_module
 from typing import Any
 
 from actors.hosting.directory import Directory
@@ -18,19 +17,14 @@ from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
+from ingestion.parsers.registry import load_parsers
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
 from ingestion.reading.queue import QueueReader
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
-from memory.journal.uploads import (
-    READ_FILE_TASK,
-    FileKey,
-    FilePreview,
-    FileRun,
-    ReadingChoice,
-)
+from memory.journal.uploads import READ_FILE_TASK, FileKey, FilePreview, FileRun, ReadingChoice
 from offline.fallback import build_extractor
 from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
@@ -215,7 +209,7 @@ async def _preview(adapters: Adapters, person: Person, name: str, data: bytes) -
 
 async def _load_parsers(adapters: Adapters) -> None:
     """Load the parsers and the tokenizer into a worker, so that its first import is fast."""
-    import_module("ingestion.parsers.registry")
+    load_parsers()
     build_ingestion_stores(adapters)
 
 

@@ -23,7 +23,7 @@ ON_FIRST_USE = {
     "spacy",
 }
 APPLICATION = {"actors.twin", "negotiation", "numpy"}
-PARSERS = "ingestion.parsers.registry"
+PARSERS = "ingestion.parsers.pdf.parser"  # The registry loads all of them together, on first use.
 
 PROCESSES = {
     "command": ("serving.cli, serving.runtime.lifecycle, parley.client", {*APPLICATION, "fastapi", "psycopg"}),

@@ -9,18 +9,10 @@ from typing import Any
 
 import pytest
 
-from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
+from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
 from parley.testing.bot.messenger import MessengerContract
 from parley.testing.bot.network import SeenMessage
-from serving.bot.messenger import (
-    ChatFile,
-    ChatOutage,
-    ChatRefusal,
-    Incoming,
-    Messenger,
-    Outgoing,
-    identify_button,
-)
+from serving.bot.messenger import ChatFile, ChatOutage, ChatRefusal, Incoming, Messenger, Outgoing, identify_button
 from tests.bot.connection import open_bot
 from tests.bot.telegram import BOT, MAX_DOWNLOAD, TOKEN, TelegramNetwork, run_telegram
 from tests.fakes.http_server import Answer, HttpServer
@@ -266,14 +258,14 @@ async def test_files_get_names_that_parsers_accept(scene: TelegramScene) -> None
     scene.ana.send_file(scene.group, *CALENDAR)
     assert await scene.download() == CALENDAR
     scene.ana.send_file(scene.group, "", b"OggS", is_voice=True)
-    assert (await scene.download()).name.endswith(AUDIO_SUFFIXES)
+    assert (await scene.download()).name.endswith(VoiceNoteParser.suffixes)
     scene.ana.post(scene.group, audio={**scene.network.add_file(b"ID3"), "duration": 1})
-    assert (await scene.download()).name.endswith(AUDIO_SUFFIXES)
+    assert (await scene.download()).name.endswith(VoiceNoteParser.suffixes)
 
     sizes = [{**scene.network.add_file(bytes(side)), "width": side, "height": side} for side in (90, 800, 320)]
     scene.ana.post(scene.group, photo=sizes)
     photo = await scene.download()
-    assert photo.name.endswith(PICTURE_SUFFIXES)
+    assert photo.name.endswith(PictureParser.suffixes)
     assert len(photo.data) == 800
 
 

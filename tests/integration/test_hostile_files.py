@@ -12,10 +12,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType
 
-from ingestion.parsers.base import HTTP_STATUS, ParsedDocument, RejectedInputError
-from ingestion.parsers.registry import PARSERS, find_parser, parse_file
+from ingestion.parsers.base import HTTP_STATUS, RejectedInputError
+from ingestion.parsers.registry import parse_file
 from parley.settings import REPOSITORY
-from tests.hostile import SAMPLES, HostileFile, generate_hostile_files
+from parley.testing.parsers import check_document
+from tests.hostile import HostileFile, generate_hostile_files
 from tests.unit.parsers.builders import make_parse_options, pdf
 
 DEADLINE_S = 30  # seconds of this process's own work on one file; what runs in a child has the sandbox's limits
@@ -48,6 +49,7 @@ def classify_outcome(file: HostileFile) -> str:
             document = parse_file(
                 file.name, file.data, make_parse_options(limit_chars=LIMIT_CHARS, limit_events=LIMIT_EVENTS)
             )
+        check_document(document, file.data)
     except RejectedInputError as rejection:
         assert rejection.code in HTTP_STATUS, file.how
         assert str(rejection).strip(), file.how
@@ -56,30 +58,7 @@ def classify_outcome(file: HostileFile) -> str:
         return "unexpected" if "unexpected parser error" in str(rejection) else rejection.code
     except BaseException as error:
         raise AssertionError(f"{type(error).__name__} on {file.name[:80]!r}: {file.how}") from error
-    check(document, file.how)
     return "read"
-
-
-def check(document: ParsedDocument, how: str) -> None:
-    """Assert that the document can be stored and that its byte ranges are exact."""
-    stored = document.text.encode()
-    assert b"\x00" not in stored or document.text_is_upload, how
-    for item in document.items:
-        assert stored[item.start : item.end].decode() == item.text, how
-    for start, end in (*document.pages, *((fact.start, fact.end) for fact in document.stated)):
-        assert stored[start:end].decode() or start == end, how
-    ParsedDocument.model_validate_json(document.model_dump_json())
-
-
-def test_every_parser_has_a_valid_sample() -> None:
-    found = {type(find_parser(name, data)).__name__ for name, data in SAMPLES}
-    refusing = {
-        "UnsupportedTextChatParser",
-        "UnsupportedHtmlChatParser",
-    }  # These only reject.
-    optional = {"PictureParser", "VoiceNoteParser"}  # These need Tesseract or Whisper: see test_media.py.
-    assert found == {type(source).__name__ for source in PARSERS} - refusing - optional
-    assert {classify_outcome(HostileFile(name, data, name)) for name, data in SAMPLES} == {"read"}
 
 
 def large_pdf(pages: int, lines: int, ballast: int) -> bytes:

@@ -7,10 +7,10 @@ Items become the events that Google's own export would contain, so IDs match in 
 import re
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
-from typing import Any, cast
+from typing import Any, cast, override
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, RejectedInputError
 from ingestion.parsers.calendars.ics import CalendarIdentity, parse_calendar_text
 from ingestion.parsers.json_fields import Record, as_list, as_records, get_record, parse_json_object
 
@@ -22,15 +22,17 @@ _NOT_BUSY = frozenset({"workingLocation", "birthday"})  # All other event types 
 _ESCAPES = {"\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n"}
 
 
-class GoogleCalendarParser:
+class GoogleCalendarParser(Parser):
     """Parser for Google Calendar JSON, detected by its "kind" field."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a JSON object of the kind "calendar#events"."""
         if data.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] != b"{":
             return False
         return any(_KIND.search(part) for part in (data[:_SNIFF_BYTES], data[-_SNIFF_BYTES:]))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the busy times within `options.window`, and the events now cancelled or free."""
         response = parse_json_object(name, data)

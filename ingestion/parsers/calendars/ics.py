@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from datetime import UTC, datetime, time, timedelta
 from pathlib import PurePosixPath
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, override
 from zoneinfo import ZoneInfo
 
 from icalendar import Calendar
@@ -17,15 +17,13 @@ from ingestion.parsers.base import (
     CalendarWindow,
     ParsedDocument,
     ParseOptions,
+    Parser,
+    ParserPriority,
     RejectedInputError,
 )
 from ingestion.parsers.calendars.agenda import render_agenda
 from ingestion.parsers.calendars.limits import estimate_expansion_steps
-from ingestion.parsers.calendars.occurrences import (
-    CalendarContext,
-    expand_calendar,
-    normalize_uids,
-)
+from ingestion.parsers.calendars.occurrences import CalendarContext, expand_calendar, normalize_uids
 from ingestion.parsers.calendars.parsing import parse_components
 from ingestion.parsers.calendars.tasks import read_tasks
 from ingestion.parsers.calendars.unreadable import UnreadableEvent, estimate_times
@@ -56,13 +54,17 @@ class CalendarIdentity(NamedTuple):
     is_fetched: bool = False
 
 
-class IcsParser:
+class IcsParser(Parser):
     """Parser for iCalendar files, detected by their first line or extension."""
 
+    priority = ParserPriority.STANDARD
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file has BEGIN:VCALENDAR near its start, or is named .ics or .ical."""
         return _has_signature(data) or name.lower().endswith((".ics", ".ical"))
 
+    @override
     def validate(self, name: str, data: bytes) -> None:
         """Reject a file that does not start with BEGIN:VCALENDAR."""
         if not _has_signature(data):
@@ -70,6 +72,7 @@ class IcsParser:
                 "malformed", f"{name!r} is not an iCalendar file.", "Export the calendar again as .ics."
             )
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the busy times within `options.window` and the interval that the calendar covers."""
         self.validate(name, data)
@@ -97,7 +100,9 @@ def parse_calendar_text(name: str, text: str, options: ParseOptions, identity: C
     data = text.encode("utf-8", "replace")
     arguments = {"name": name, "options": options.model_dump(mode="json"), "identity": list(identity)}
     limits = ResourceLimits.for_size(len(data))
-    return ParsedDocument.model_validate(run_sandboxed(name, "calendars.ics:parse_in_sandbox", data, arguments, limits))
+    return ParsedDocument.model_validate(
+        run_sandboxed(name, "ingestion.parsers.calendars.ics:parse_in_sandbox", data, arguments, limits)
+    )
 
 
 def parse_in_sandbox(data: bytes, arguments: dict[str, Any]) -> dict[str, Any]:

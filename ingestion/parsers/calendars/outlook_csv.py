@@ -8,11 +8,12 @@ import re
 from collections.abc import Sequence
 from datetime import UTC, datetime, time, timedelta
 from io import StringIO
+from typing import override
 from zoneinfo import ZoneInfo
 
 from icalendar import Calendar, Event, vText
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, RejectedInputError
 from ingestion.parsers.calendars.ics import CalendarIdentity, parse_calendar_text
 from ingestion.parsers.chats.timestamps import (
     DATE,
@@ -40,9 +41,10 @@ _ORDER_NAMES: dict[DateOrder, str] = {"dmy": "day first", "mdy": "month first"}
 type _Span = tuple[datetime, datetime]
 
 
-class OutlookCsvParser:
+class OutlookCsvParser(Parser):
     """Parser for calendars in CSV, detected by their English column names or else by Outlook's layout."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a CSV with rows under Outlook's calendar columns, in any language."""
         try:
@@ -50,6 +52,7 @@ class OutlookCsvParser:
         except (csv.Error, RejectedInputError):
             return False
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the busy times, or raise `RejectedInputError` if the file is damaged, too long or has no readable date.
 

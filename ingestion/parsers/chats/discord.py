@@ -3,13 +3,14 @@
 import re
 from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
-from typing import NamedTuple
+from typing import NamedTuple, override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, SkipReason
 from ingestion.parsers.chats.messages import (
     MIN_TIMESTAMP,
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -59,13 +60,15 @@ _PACKAGE_SIGNATURE = re.compile(
 MEMBER = re.compile(r"(?P<folder>(?:.*/)?)c?(?P<channel>\d{15,20})/messages\.(?:csv|json)", re.IGNORECASE)
 
 
-class DiscordJsonParser:
+class DiscordJsonParser(ChatParser):
     """Parser for Discord JSON, detected by its leading "guild" and "channel" fields."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a JSON object that starts with "guild", and has "channel" and "messages"."""
         return SIGNATURE.match(data) is not None and b'"channel"' in data[:16_384] and b'"messages"' in data
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages, skipping bots, system messages and link previews.
 
@@ -150,14 +153,16 @@ def _resolve_markup(text: str, message: Record) -> str:
     return EMOJI.sub(r"\1", text)
 
 
-class DiscordTextParser:
+class DiscordTextParser(ChatParser):
     """Parser for Discord text or CSV, detected by its preamble or columns."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file starts with DiscordChatExporter's text preamble or CSV header."""
         head = decode_head(data, 2_000)
         return _PREAMBLE.match(head) is not None or _is_csv(head)
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages without attachments. These formats do not mark bots or system messages."""
         text, _ = decode_text(name, data)
@@ -208,21 +213,24 @@ def _format_thread_name(guild: str, channel: str) -> str:
     return format_channel_name(clean_name(guild), clean_name(channel).rsplit(" / ", 1)[-1])
 
 
-class DiscordPackageParser:
+class DiscordPackageParser(ChatParser):
     """Parser for the zip, detected by its channel folders, or for one of its message files."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a zip with Discord's channel folders, or a message file from one."""
         if is_zip(data):
             return any(map(MEMBER.fullmatch, list_members(name, data)))
         return _PACKAGE_SIGNATURE.match(data) is not None
 
+    @override
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the message files and the index of channel names."""
         matches = [match for member in members if (match := MEMBER.fullmatch(member))]
         indexes = {f"{match['folder']}index.json" for match in matches}
         return [*(match[0] for match in matches), *(member for member in members if member in indexes)]
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse every message as the user's own, with the same keys as `DiscordJsonParser`."""
         collector = MessageCollector()

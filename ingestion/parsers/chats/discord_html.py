@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, SkipReason
 from ingestion.parsers.chats.discord import DISCRIMINATOR, format_channel_name
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -42,13 +43,15 @@ class _RawMessage(NamedTuple):
     edited: str
 
 
-class DiscordHtmlParser:
+class DiscordHtmlParser(ChatParser):
     """Parser for Discord HTML, detected by its CSS class names."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is markup with DiscordChatExporter's CSS class for messages."""
         return data.lstrip(b"\xef\xbb\xbf \r\n")[:1] == b"<" and b"chatlog__message" in data
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages, with the same authors and keys as `DiscordJsonParser`."""
         collector = MessageCollector()

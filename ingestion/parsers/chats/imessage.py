@@ -4,12 +4,13 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import NamedTuple
+from typing import NamedTuple, override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, SkipReason
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -34,14 +35,16 @@ REPLY_NOTICE = "This message responded to an earlier message."
 EDITED = re.compile(r"^Edited [^:\n]{1,60} later: ", re.MULTILINE)
 
 
-class IMessageTextParser:
+class IMessageTextParser(ChatParser):
     """Parser for iMessage text, detected by its timestamp format."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file starts with imessage-exporter's timestamp, and has a person's message early on."""
         head = decode_head(data, 16_384).removeprefix("\ufeff")
         return TIMESTAMP.match(head) is not None and any(map(_starts_message, TIMESTAMP.finditer(head)))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Skips reactions, attachments and system messages."""
         text, _ = decode_text(name, data)
@@ -50,13 +53,15 @@ class IMessageTextParser:
         return _build_document(name, "text/plain", raw_messages, options).with_skipped(skipped)
 
 
-class IMessageHtmlParser:
+class IMessageHtmlParser(ChatParser):
     """Parser for iMessage HTML, detected by its CSS class names."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file has the CSS classes "message", "timestamp" and "bubble"."""
         return all(part in data for part in (b'class="message"', b'class="timestamp"', b'class="bubble"'))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Replies appear twice and are deduplicated."""
         raw_messages: dict[tuple[str, str, str], _RawMessage] = {}

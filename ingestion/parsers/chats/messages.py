@@ -12,6 +12,7 @@ from ingestion.parsers.base import (
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
     RejectedInputError,
     ReplyTo,
     SkipReason,
@@ -27,6 +28,12 @@ INVISIBLE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2064\u206
 SELF_LABELS = frozenset({"me", "myself", "ich"})
 """Speaker labels that stand for the owner of a phone or transcript."""
 NAME_WITH_HANDLE = re.compile(r"(?P<name>.+) \(@(?P<handle>[^()]+)\)")
+
+
+class ChatParser(Parser):
+    """Base class of the parsers of chats between people."""
+
+    content = "chat"
 
 
 class ExportedMessage(NamedTuple):

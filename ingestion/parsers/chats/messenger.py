@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.html_blocks import decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     MIN_TIMESTAMP,
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -28,13 +29,15 @@ BLOCK_START = re.compile(
 )
 
 
-class MessengerJsonParser:
+class MessengerJsonParser(ChatParser):
     """Parser for message_N.json and encrypted-chat exports, detected by their sender fields."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a JSON object with Messenger's keys for a thread and a sender's name."""
         return SIGNATURE.match(data) is not None and SENDER_FIELD.search(data) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system and unsent messages."""
         export = parse_json_object(name, data)
@@ -90,13 +93,15 @@ def _fix_mojibake(text: str) -> str:
         return text
 
 
-class MessengerHtmlParser:
+class MessengerHtmlParser(ChatParser):
     """Parser for message_N.html. The name matters, because pages of posts use the same CSS classes."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is named like message_1.html and has Facebook's CSS classes."""
         return HTML_FILE_NAME.search(name.replace("\\", "/")) is not None and (b"_a6-g" in data or b"_2lej" in data)
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system messages."""
         collector = MessageCollector()

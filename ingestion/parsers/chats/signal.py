@@ -2,11 +2,13 @@
 
 import re
 from pathlib import PurePosixPath
+from typing import override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, clean_text
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -19,13 +21,15 @@ from ingestion.parsers.json_fields import Record, as_records, get_str, try_parse
 SIGNATURE = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{"date": "[^"]{10,40}", "sender": "')
 
 
-class SignalParser:
+class SignalParser(ChatParser):
     """Parser for Signal chats, detected by the leading "date" and "sender" fields."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file starts with a JSON object whose first keys are "date" and "sender"."""
         return SIGNATURE.match(data) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages and what they quote. "Me" is the user, and the folder names the thread."""
         thread = clean_name(PurePosixPath(name.replace("\\", "/")).parent.name)

@@ -1,13 +1,15 @@
 """Parse a Slack workspace export: a zip with users.json and one file per channel and day."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from pathlib import PurePosixPath
+from typing import override
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, ReplyTo, SkipReason
 from ingestion.parsers.chats.messages import (
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -34,17 +36,23 @@ MARKUP = re.compile(r"<(?P<kind>[@#!]?)(?P<what>[^<>|]{1,2000})(?:\|(?P<shown>[^
 UserNames = Mapping[str, str]
 
 
-class SlackParser:
+class SlackParser(ChatParser):
     """Parser for a Slack zip or one of its daily files."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a zip with users.json and daily files, or a JSON list with Slack's timestamps."""
         if is_zip(data):
-            members = list_members(name, data)
-            has_days = any(map(DAY_FILE.fullmatch, members))
-            return has_days and any(member.lower().endswith("users.json") for member in members)
+            return bool(self.select_members(list_members(name, data)))
         return SIGNATURE.match(data) is not None and TIMESTAMP_FIELD.search(data) is not None
 
+    @override
+    def select_members(self, members: Sequence[str]) -> Sequence[str]:
+        """Return all members if there are daily files and a users.json."""
+        has_users = any(member.lower().endswith("users.json") for member in members)
+        return members if has_users and any(map(DAY_FILE.fullmatch, members)) else ()
+
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages.
 

@@ -2,11 +2,13 @@
 
 import re
 from functools import lru_cache
+from typing import override
 
 from defusedxml.ElementTree import DefusedXMLParser
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.chats.messages import (
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -26,13 +28,15 @@ MMS_SENDER_TYPE = "137"
 UNKNOWN = frozenset({"", "(unknown)", "null"})
 
 
-class SmsParser:
+class SmsParser(ChatParser):
     """Parser for SMS backups, detected by the `smses` root element."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is XML with an `smses` element near its start."""
         return SIGNATURE.match(data) is not None and ROOT.search(data[:16_384]) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse sent (the user's own) and received messages, skipping drafts and pictures."""
         backup = _BackupHandler()

@@ -4,13 +4,15 @@ The Telegram connector writes the same JSON schema, so a message has the same ke
 """
 
 import re
+from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, cast
+from typing import Any, cast, override
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, SkipReason
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, ReplyTo, SkipReason
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
+    ChatParser,
     ExportedMessage,
     MessageCollector,
     build_chat_document,
@@ -35,13 +37,15 @@ HTML_TIMESTAMP = re.compile(r"(\d\d)\.(\d\d)\.(\d{4}) (\d\d:\d\d:\d\d)(?: UTC([+
 VIA_BOT = re.compile(r" via @\w{1,64}$")
 
 
-class TelegramJsonParser:
+class TelegramJsonParser(ChatParser):
     """Parser for result.json, detected by its chat types or sender IDs."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a JSON object with "messages", and Telegram's chat types or sender IDs."""
         return SIGNATURE.match(data) is not None and b'"messages"' in data and TELEGRAM_FIELDS.search(data) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one chat or a whole account, skipping service messages and media without text.
 
@@ -190,13 +194,15 @@ def _format_entity(piece: Any) -> str:
     return format_quote(text) if get_str(record, "type") == "blockquote" else text
 
 
-class TelegramHtmlParser:
+class TelegramHtmlParser(ChatParser):
     """Parser for messages.html, detected by its CSS classes. Each part of a long chat stands alone."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file has Telegram's CSS classes for a page and a message."""
         return b'class="page_wrap"' in data[:8_192] and b'class="message ' in data
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse texts and polls, skipping service messages and media without text.
 
@@ -219,6 +225,15 @@ class TelegramHtmlParser:
             elif 'id="message-' not in match[0]:  # Date separators have negative IDs.
                 collector.skip(SkipReason.SYSTEM)
         return build_chat_document(name, "text/html", "telegram", collector, options)
+
+    @override
+    def find_unwanted(self, members: Mapping[str, Parser | None]) -> dict[str, str]:
+        """Return the pages in a folder that also has the export as JSON, which says more."""
+        folders = [
+            name.rpartition("/")[0] for name, parser in members.items() if isinstance(parser, TelegramJsonParser)
+        ]
+        pages = [name for name, parser in members.items() if isinstance(parser, TelegramHtmlParser)]
+        return {page: "the same chat is included as JSON" for page in pages if page.startswith(tuple(folders))}
 
 
 def _read_html_poll(block: HtmlBlock) -> str:
@@ -255,7 +270,7 @@ def _parse_html_message(
     link = block.tree.xpath("string(.//*[contains(@class, 'reply_to')]/a/@href)")
     reply_to = ReplyTo(parent=link.partition("#go_to_")[2]) if kind == "reply" else None
     own = None if author else False
-    label = block.find("message").get("id", "")
+    label = str(block.tree.xpath("string(*/@id)"))
     return ExportedMessage(author, text, at, kind=kind, own=own, thread=thread, label=label, reply_to=reply_to)
 
 

@@ -2,8 +2,10 @@
 
 import re
 from itertools import islice
+from typing import NoReturn, override
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParseOptions, ParserPriority, RejectedInputError
+from ingestion.parsers.chats.messages import ChatParser
 from ingestion.parsers.documents.markup import is_html
 
 HTML_FILE_NAME = re.compile(r"(?:^|/)messages?_?\d*\.html?$", re.IGNORECASE)
@@ -14,9 +16,12 @@ MESSAGE_CLASS = re.compile(
 """CSS classes of messages in Facebook, WhatsApp, signal-export and similar pages."""
 
 
-class UnsupportedHtmlChatParser:
+class UnsupportedHtmlChatParser(ChatParser):
     """Rejects an HTML chat that would otherwise be parsed as an article."""
 
+    priority = ParserPriority.GUESS - 2  # Before any other page.
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether an uploaded page is named like "messages.html", or has over three message elements."""
         if not is_html(name, data) or name.lower().startswith(("http://", "https://")):
@@ -24,21 +29,18 @@ class UnsupportedHtmlChatParser:
         has_chat_name = HTML_FILE_NAME.search(name.replace("\\", "/")) is not None
         return has_chat_name or sum(1 for _ in islice(MESSAGE_CLASS.finditer(data), 4)) > 3
 
-    def validate(self, name: str, data: bytes) -> None:
-        """Always raise `RejectedInputError` with code `unsupported_type`."""
-        raise _build_rejection(name)
+    @override
+    def validate(self, name: str, data: bytes) -> NoReturn:
+        """Always raise `RejectedInputError` with code `unsupported_type`: the authors cannot be told apart."""
+        raise RejectedInputError(
+            "unsupported_type",
+            f"{name!r} looks like a chat, but its format is not supported, so its authors cannot be identified.",
+            "Export it again: Telegram Desktop, Messenger, Instagram and Discord as JSON, WhatsApp by its own 'Export "
+            "chat', iMessage and Signal as text, mails as .eml. If these are your own notes, take the app's name "
+            "out of the file's.",
+        )
 
-    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+    @override
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> NoReturn:
         """Always raise, like `validate`."""
-        raise _build_rejection(name)
-
-
-def _build_rejection(name: str) -> RejectedInputError:
-    """Build the error for a chat whose authors cannot be told apart."""
-    return RejectedInputError(
-        "unsupported_type",
-        f"{name!r} looks like a chat, but its format is not supported, so its authors cannot be identified.",
-        "Export it again: Telegram Desktop, Messenger, Instagram and Discord as JSON, WhatsApp by its own 'Export "
-        "chat', iMessage and Signal as text, mails as .eml. If these are your own notes, take the app's name "
-        "out of the file's.",
-    )
+        self.validate(name, data)

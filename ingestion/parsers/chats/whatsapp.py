@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from itertools import compress
-from typing import NamedTuple
+from typing import NamedTuple, override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
@@ -17,6 +17,7 @@ from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedI
 from ingestion.parsers.chats import whatsapp_patterns as patterns
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
+    ChatParser,
     ExportedMessage,
     build_item,
     check_message_limit,
@@ -68,9 +69,10 @@ NAME_END = re.compile(rf":(?=[{PADDING}]|$)|(?<! )[:\uff1a](?!//|(?<=\d:)\d\d)")
 """The colon after a name. It needs no space, but is not that of a smiley, a link or a time."""
 
 
-class WhatsAppParser:
+class WhatsAppParser(ChatParser):
     """Parser for a WhatsApp text export, detected by its timestamps, or for a zip that holds one."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a chat with WhatsApp's timestamps, or a zip with WhatsApp's file names."""
         if is_zip(data):
@@ -78,11 +80,13 @@ class WhatsAppParser:
             return any(map(patterns.FILE_NAME.search, (name, *texts)))
         return _is_chat(name, data)
 
+    @override
     def validate(self, name: str, data: bytes) -> None:
         """Reject a zip that cannot be opened or holds no chat."""
         if is_zip(data):
             _find_chat_member(Archive(name, data))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages, captions and poll questions.
 

@@ -7,11 +7,12 @@ import re
 import unicodedata
 from collections import Counter
 from collections.abc import Container
-from typing import NamedTuple
+from typing import NamedTuple, override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, ReplyTo, SkipReason
 from ingestion.parsers.chats.messages import (
+    ChatParser,
     ExportedMessage,
     build_item,
     check_message_limit,
@@ -46,13 +47,15 @@ _REACTION = re.compile(_QUOTATION, re.DOTALL)
 _ENGLISH = ("Replying to ", "Reacted to ", "Removed a ")
 
 
-class ZoomChatParser:
+class ZoomChatParser(ChatParser):
     """Parser for the text file in which Zoom saves a meeting's chat."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a .txt file starts with the header of a message."""
         return get_suffix(name) == ".txt" and _HEADER.match(decode_head(data, _SNIFF_BYTES)) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per message. Only newer versions of Zoom write its day."""
         document = TextParser().parse(name, data, options)
@@ -65,7 +68,7 @@ class ZoomChatParser:
         items: list[Item] = []
         earlier: set[str] = set()
         skipped: Counter[str] = Counter()
-        for header, limit in zip(headers, limits, strict=True):
+        for header, limit in zip(headers, limits, strict=False):  # A damaged file may have no header.
             end = header.end() + len(text[header.end() : limit].rstrip())
             words = text[header.end() : end].lstrip()
             reply = _read_reply(words, earlier)

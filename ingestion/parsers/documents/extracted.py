@@ -1,5 +1,7 @@
 """Build a document from text that was extracted from an office file, a picture or a recording."""
 
+import mimetypes
+
 from ingestion.parsers.assistants import AssistantTextParser
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
 from ingestion.parsers.dates.written_dates import find_header_date
@@ -31,6 +33,11 @@ def build_extracted_document(
     return ParsedDocument(
         name=name, media_type=media_type, text=builder.text, text_is_upload=False, source=source, dated=dated
     )
+
+
+def guess_media_type(name: str) -> str:
+    """Return the media type of a binary file, going by its extension."""
+    return mimetypes.guess_type(name)[0] or "application/octet-stream"
 
 
 def parse_assistant_chat(name: str, media_type: str, text: bytes, options: ParseOptions) -> ParsedDocument | None:

@@ -6,12 +6,15 @@ from collections.abc import Sequence
 from datetime import datetime
 from io import StringIO
 from itertools import islice, zip_longest
+from typing import override
 
 from ingestion.parsers.base import (
     ByteRange,
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
+    ParserPriority,
     RejectedInputError,
     StructuredFact,
     TextBuilder,
@@ -20,7 +23,6 @@ from ingestion.parsers.base import (
 from ingestion.parsers.chats.messages import clean_name, distinguish_namesakes, format_author
 from ingestion.parsers.dates.written_dates import parse_leading_date, to_aware_datetime
 from ingestion.parsers.documents.csv_tables import decode_csv
-from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document
 from ingestion.parsers.ratings import add_ratings, find_layouts, has_ratings, normalize_field
@@ -47,13 +49,13 @@ _POSSESSIVE = re.compile(r"^(?:your|deine?)\b|\w['\u2019]s ", re.IGNORECASE)  # 
 _QUESTION = re.compile(r"questions?|fragen?", re.IGNORECASE)
 
 
-class TableParser:
+class TableParser(Parser):
     """Fallback parser for .csv and .tsv files that are not a known export."""
 
-    def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is named .csv or .tsv."""
-        return get_suffix(name) in (".csv", ".tsv")
+    priority = ParserPriority.FALLBACK
+    suffixes = (".csv", ".tsv")
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Render each row as a self-contained line: "Date: 14/02/2026, Item: Strings, Out: 31.40".
 

@@ -15,13 +15,15 @@ from email.message import Message as Mail
 from email.policy import Compat32
 from email.utils import getaddresses, parseaddr, parsedate_to_datetime
 from pathlib import PurePosixPath
-from typing import NamedTuple, cast, override
+from typing import BinaryIO, NamedTuple, cast, override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import (
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
+    ParserPriority,
     RejectedInputError,
     ReplyTo,
     SkipReason,
@@ -33,7 +35,7 @@ from ingestion.parsers.chats.messages import MIN_TIMESTAMP, format_author, local
 from ingestion.parsers.documents.text import decode_text, get_suffix
 from ingestion.parsers.mail import folders
 from ingestion.parsers.mail.html_body import html_to_text
-from ingestion.parsers.mail.mailboxes import PATH_HEADER, TRUNCATED_HEADER, split_messages, unwrap_mail
+from ingestion.parsers.mail.mailboxes import PATH_HEADER, TRUNCATED_HEADER, split_mailbox, split_messages, unwrap_mail
 from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
 from ingestion.parsers.mail.quotes import EmailContext, find_quotations, remove_reply_prefix
 from ingestion.parsers.mail.repeats import remove_repeats
@@ -74,9 +76,13 @@ _MAX_RECIPIENTS = 30  # Per email.
 _MAX_ATTACHMENTS = 20  # names of attachments that are listed
 
 
-class EmailParser:
+class EmailParser(Parser):
     """Parser for emails, detected by transport headers, or by any headers plus an email extension."""
 
+    priority = ParserPriority.STANDARD
+    content = "mail"
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is an Outlook message, or starts with an email's headers.
 
@@ -91,6 +97,7 @@ class EmailParser:
         named = get_suffix(name) in _EMAIL_SUFFIXES
         return named or _TRANSPORT_HEADER.search(fields[1]) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per email, skipping spam, drafts and deleted mail.
 
@@ -122,6 +129,11 @@ class EmailParser:
             source="mail",
             items=tuple(items),
         ).with_skipped(skipped)
+
+    @override
+    def split(self, name: str, file: BinaryIO, limit: int, sidecar: bytes) -> Iterator[bytes]:
+        """Stream a mailbox as smaller ones."""
+        return split_mailbox(file, limit)
 
 
 class _Email(NamedTuple):

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterable
 from itertools import groupby
+from typing import override
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, ParserPriority
 from ingestion.parsers.chats.messages import ExportedMessage, MessageCollector, build_chat_document, clean_name
 from ingestion.parsers.documents.text import decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import Record, as_records, get_first, get_str, try_parse_json
@@ -58,15 +59,19 @@ def _report_unnamed(document: ParsedDocument) -> ParsedDocument:
     return document
 
 
-class MeetingJsonParser:
+class MeetingJsonParser(Parser):
     """Parser for lists of a speaker and a text, as from Teams, Fireflies, AssemblyAI and WhisperX."""
 
+    priority = ParserPriority.GUESS
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a .json file lists at least one turn with both a speaker and a text."""
         if get_suffix(name) != ".json" or not _SPEAKER_KEY.search(decode_head(data, _SNIFF_BYTES)):
             return False
         return any(turn.speaker and turn.text for turn in _read_json_turns(data))
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per turn."""
         turns = _read_json_turns(data)
@@ -98,20 +103,26 @@ def _get_speaker(turn: Record) -> str:
     return str(speaker) if isinstance(speaker, str | int) else str(get_first(speaker, "name", "display_name") or "")
 
 
-class CaptionParser:
+class CaptionParser(Parser):
     """Parser for the transcripts that Teams, Zoom, Meet, Webex and others save as captions."""
 
+    priority = ParserPriority.STANDARD
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is named .vtt, .srt or .sbv, or starts like WebVTT or SubRip."""
         return get_suffix(name) in (".vtt", ".srt", ".sbv") or _SIGNATURE.match(decode_head(data, 200)) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per turn. Words without a speaker are not attributed to anybody."""
         text = decode_text(name, data)[0].removeprefix("\ufeff").lstrip()
         signature = _SIGNATURE.match(text)
         arguments = {"format": signature.lastgroup if signature else get_suffix(name)[1:]}
         limits = ResourceLimits.for_size(len(data))
-        result = run_sandboxed(name, "meetings.cues:parse_in_sandbox", text.encode(), arguments, limits)
+        result = run_sandboxed(
+            name, "ingestion.parsers.meetings.cues:parse_in_sandbox", text.encode(), arguments, limits
+        )
 
         document = build_meeting_document(name, "text/plain", map(SpokenTurn._make, result["turns"]), options)
         has_labels = any(speaker for speaker, _ in result["turns"]) or _CHANGE_MARK.search(strip_markup(text))

@@ -1,19 +1,17 @@
 """Parse Microsoft Office, OpenDocument and RTF files. They are opened only in the sandbox."""
 
 import html
-import mimetypes
 import re
+from collections.abc import Sequence
+from typing import override
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
-from ingestion.parsers.base import ParsedDocument, ParseOptions, clean_line
-from ingestion.parsers.documents.extracted import build_extracted_document
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, ParserPriority, clean_line
+from ingestion.parsers.documents.extracted import build_extracted_document, guess_media_type
 from ingestion.parsers.documents.table import build_table_document
-from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
 READ_SUFFIXES = (".docx", ".docm", ".dotx", ".odt", ".rtf", ".pptx", ".pptm", ".ppsx", ".xlsx", ".xlsm", ".ods")
-# The others are recognised only to be refused with advice: we cannot tell what they hide.
-OFFICE_SUFFIXES = (*READ_SUFFIXES, ".doc", ".dot", ".fodt", ".ppt", ".pps", ".odp", ".fodp", ".xls", ".xlsb", ".fods")
 _MEMORY_BYTES = 2 << 30  # A sheet of 300,000 cells needs 750 MB.
 _MAIN_PARTS = frozenset({"word/document.xml", "xl/workbook.xml", "ppt/presentation.xml"})
 _HEAD_BYTES = 262_144
@@ -22,25 +20,37 @@ _XML_NAME = re.compile(r"<(dc:creator|cp:lastModifiedBy)\b[^<>]*>([^<>]{1,200})<
 _RTF_DAY = re.compile(rb"\\(?:creatim|revtim) ?\\yr(\d{4}) ?\\mo(\d\d?) ?\\dy(\d\d?)")
 
 
-class OfficeParser:
+class OfficeParser(Parser):
     """Parser for word processor files, presentations and spreadsheets."""
 
+    priority = ParserPriority.STANDARD - 1  # Its content may begin like a mail, or quote a calendar.
+    # Those that are not read are recognised to be refused with advice: we cannot tell what they hide.
+    suffixes = (*READ_SUFFIXES, ".doc", ".dot", ".fodt", ".ppt", ".pps", ".odp", ".fodp", ".xls", ".xlsb", ".fods")
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file has an office extension, or has the content of RTF, Word, Excel or PowerPoint."""
-        if get_suffix(name) in OFFICE_SUFFIXES or data.startswith(b"{\\rtf"):
+        if super().can_parse(name, data) or data.startswith(b"{\\rtf"):
             return True
-        return is_zip(data) and not _MAIN_PARTS.isdisjoint(list_members(name, data))
+        return is_zip(data) and bool(self.select_members(list_members(name, data)))
 
+    @override
+    def select_members(self, members: Sequence[str]) -> Sequence[str]:
+        """Return all members if the zip is a Word, Excel or PowerPoint file under another name."""
+        return () if _MAIN_PARTS.isdisjoint(members) else members
+
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Read a document as it stands with all tracked changes accepted, and each sheet like a CSV file."""
         limits = ResourceLimits.for_size(len(data))._replace(memory=_MEMORY_BYTES)
-        result = run_sandboxed(name, "office.conversion:convert_office_file", data, {"name": name}, limits)
+        result = run_sandboxed(
+            name, "ingestion.parsers.office.conversion:convert_office_file", data, {"name": name}, limits
+        )
 
-        media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
         if "sheets" in result:
-            document = build_table_document(name, media_type, result["sheets"], options)
+            document = build_table_document(name, guess_media_type(name), result["sheets"], options)
         else:
-            document = build_extracted_document(name, media_type, "office", result["text"], options)
+            document = build_extracted_document(name, guess_media_type(name), "office", result["text"], options)
         document = document.replace(saved_at=read_timestamps(name, data), saved_by=read_last_author(name, data))
         return document.with_skipped(result["skipped"])
 

@@ -1,9 +1,13 @@
 """Parse PDFs. They can be malicious, so they are opened only in the sandbox."""
 
+from typing import override
+
 from ingestion.parsers.base import (
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
+    ParserPriority,
     RejectedInputError,
     TextBuilder,
     clean_line,
@@ -15,13 +19,17 @@ from ingestion.parsers.media import tesseract
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
 
-class PdfParser:
+class PdfParser(Parser):
     """Parser for PDFs, detected by their signature or extension."""
 
+    priority = ParserPriority.STANDARD - 2  # A PDF under any name is a PDF.
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file has the PDF signature near its start, or is named .pdf."""
         return b"%PDF-" in data[:1024] or name.lower().endswith(".pdf")
 
+    @override
     def validate(self, name: str, data: bytes) -> None:
         """Reject a file that lacks the PDF signature or needs a password."""
         if b"%PDF-" not in data[:1024]:
@@ -30,9 +38,14 @@ class PdfParser:
             )
         if b"/Encrypt" in data:
             run_sandboxed(
-                name, "pdf.structure:check_password", data, {"name": name}, ResourceLimits.for_size(len(data))
+                name,
+                "ingestion.parsers.pdf.structure:check_password",
+                data,
+                {"name": name},
+                ResourceLimits.for_size(len(data)),
             )
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Extract each page's text and form values. Scanned pages are read if Tesseract is installed."""
         command = tesseract.find_command(options.ocr_languages)
@@ -40,7 +53,7 @@ class PdfParser:
         limits = ResourceLimits.for_size(len(data))
         if command:
             limits = limits._replace(wall_s=limits.wall_s + tesseract.WALL_S)
-        result = run_sandboxed(name, "pdf.document:extract_document", data, arguments, limits)
+        result = run_sandboxed(name, "ingestion.parsers.pdf.document:extract_document", data, arguments, limits)
 
         builder = TextBuilder(name, options)
         pages: list[tuple[int, int]] = []

@@ -1,23 +1,37 @@
 """Parse vCard address books. Contacts are searchable, but say nothing about the user."""
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
+from typing import override
+
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    Parser,
+    ParserPriority,
+    RejectedInputError,
+    TextBuilder,
+    clean_text,
+)
 from ingestion.parsers.documents.text import decode_head, decode_text
 from ingestion.parsers.profiles.vcard import CARD_START
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
 
-class VCardParser:
+class VCardParser(Parser):
     """Parser for vCard 2.1, 3.0 and 4.0."""
 
+    priority = ParserPriority.STANDARD
+
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file starts with BEGIN:VCARD."""
         return CARD_START.match(decode_head(data, 200).lstrip()) is not None
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Render each field as a self-contained line: "Ben Hall's birthday: 17 April 1988"."""
         text = decode_text(name, data)[0]
         limits = ResourceLimits.for_size(len(data))
-        result = run_sandboxed(name, "profiles.vcard:parse_in_sandbox", text.encode(), {}, limits)
+        result = run_sandboxed(name, "ingestion.parsers.profiles.vcard:parse_in_sandbox", text.encode(), {}, limits)
         if not result["text"]:
             raise RejectedInputError("malformed", f"{name!r} has no readable contacts.", "Export it again.")
 

@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from hashlib import sha256
 from html import unescape
 from itertools import islice
+from typing import override
 from urllib.parse import unquote
 
 from ingestion.parsers.archives import Archive, is_zip
@@ -15,6 +16,7 @@ from ingestion.parsers.base import (
     Item,
     ParsedDocument,
     ParseOptions,
+    Parser,
     RejectedInputError,
     SkipReason,
     TextBuilder,
@@ -61,9 +63,10 @@ _IS_OWN_BY_DIRECTION = {"OUTGOING": True, "INCOMING": False}  # until 2020
 Tables = dict[str, list[Row]]
 
 
-class LinkedInExportParser:
+class LinkedInExportParser(Parser):
     """Parser for LinkedIn exports, detected by file names and columns."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is a CSV with the columns of one of LinkedIn's tables, or a zip with such files."""
         if not is_zip(data):
@@ -80,10 +83,12 @@ class LinkedInExportParser:
         except RejectedInputError:
             return False
 
+    @override
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the CSV files of the supported tables."""
         return [member for member in members if _MEMBER.search(member)]
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse profile fields as facts, and posts, comments and messages as items.
 

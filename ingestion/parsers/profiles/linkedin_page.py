@@ -2,9 +2,17 @@
 
 import re
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, override
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_line, clean_text
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    Parser,
+    RejectedInputError,
+    TextBuilder,
+    clean_line,
+    clean_text,
+)
 from ingestion.parsers.documents.markup import drop_media, get_meta, is_html, iter_json_ld, parse_html
 from ingestion.parsers.json_fields import get_str
 from ingestion.parsers.profiles.careers import (
@@ -47,9 +55,10 @@ _NAME_BADGE = re.compile(
 _TITLE = re.compile(r"^(?:\(\d+\+?\) )?(?P<name>[^|–-]{2,100}?)(?: [|–-] |$)")  # noqa: RUF001
 
 
-class LinkedInPageParser:
+class LinkedInPageParser(Parser):
     """Parser for profile pages, detected by a linkedin.com/in/ name or canonical URL."""
 
+    @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is an HTML page whose own URL is under linkedin.com/in/."""
         if not is_html(name, data):
@@ -57,6 +66,7 @@ class LinkedInPageParser:
         url_tags = [tag[0] for tag in _METADATA_TAG.finditer(data[:2_000_000]) if _OWN_URL_MARKER.search(tag[0])]
         return any(_PROFILE.search(tag) for tag in [name.encode("utf-8", "replace"), *url_tags])
 
+    @override
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the headline and summary as one item, and jobs, education, skills and languages as facts.
 

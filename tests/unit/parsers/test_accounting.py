@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from ingestion.parsers.base import ParsedDocument, RejectedInputError, SkipReason
 from ingestion.parsers.mail.mailboxes import split_mailbox
-from ingestion.parsers.registry import PARSERS, find_parser
+from ingestion.parsers.registry import find_parser, load_parsers
 from tests.unit.parsers.builders import calendar, pdf
 from tests.unit.parsers.chats import list_messages, parse_chat
 from tests.unit.parsers.writers import DOCUMENT_WRITERS, MESSAGE_WRITERS, SANDBOXED_WRITERS, Entry
@@ -132,7 +132,7 @@ def test_every_parser_of_records_has_a_writer() -> None:
     single_record = {"PictureParser", "VoiceNoteParser", "LinkedInPageParser", "ClaudeMemoryParser"}
     always_reject = {"UnsupportedHtmlChatParser"}
     assert {
-        type(parser).__name__ for parser in PARSERS if parser not in covered
+        type(parser).__name__ for parser in load_parsers() if parser not in covered
     } == tested_above | single_record | always_reject
 
 

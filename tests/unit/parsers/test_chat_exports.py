@@ -3,16 +3,23 @@
 import json
 import zipfile
 from io import BytesIO
-from typing import Any
 
 import pytest
-from hypothesis import given, settings
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
-from tests.unit.parsers.samples.chat_exports import ANA, DISCORD, IMESSAGE, MESSENGER, OWN_TABLE, SLACK_DAY, workspace
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
+from tests.unit.parsers.samples.chat_exports import (
+    ANA,
+    DISCORD,
+    ENCRYPTED,
+    IMESSAGE,
+    MESSENGER,
+    OWN_TABLE,
+    SLACK_DAY,
+    workspace,
+)
 
 
 @pytest.mark.parametrize("shown", ["6/13/2026 9:", "13-Jun-26 09:", "13/06/2026 09:"])
@@ -74,17 +81,6 @@ def test_imessage_me_is_user() -> None:
     assert format_time(document.items[0]) == "2026-06-13 21:25"
 
 
-TYPED = {"media": [], "reactions": [], "type": "text"}
-ENCRYPTED: dict[str, Any] = {
-    "participants": ["Ana Sousa", "José"],
-    "threadName": "José_12",
-    "messages": [
-        TYPED | {"isUnsent": False, "senderName": "José", "text": "schön", "timestamp": 1781385910000},
-        TYPED | {"isUnsent": True, "senderName": "Ana Sousa", "text": "gone", "timestamp": 1781385920000},
-    ],
-}  # fmt: skip
-
-
 def test_messenger_fixes_encoding_and_skips_notices() -> None:
     document = parse_chat("message_1.json", json.dumps(MESSENGER))
     assert (document.source, list_messages(document)) == (
@@ -129,22 +125,6 @@ def test_slack_daily_file_needs_user_profiles() -> None:
     assert [item.author for item in document.items] == ["Ana Sousa (@ana)", "U2"]
     with pytest.raises(RejectedInputError, match=r"users\.json"):
         parse_file("2026-06-13.json", json.dumps(SLACK_DAY).encode(), make_parse_options())
-
-
-@settings(max_examples=80, deadline=None, derandomize=True)
-@given(data=mutations((IMESSAGE + DISCORD).encode()))
-def test_mutated_texts_are_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("talk.txt", data)
-
-
-@pytest.mark.parametrize("whole", [MESSENGER, ENCRYPTED, SLACK_DAY])
-def test_mutated_records_are_parsed_or_rejected(whole: object) -> None:
-    @settings(max_examples=50, deadline=None, derandomize=True)
-    @given(data=mutations(json.dumps(whole).encode()))
-    def reads(data: bytes) -> None:
-        assert_parsed_or_rejected("message_1.json", data)
-
-    reads()
 
 
 def test_discord_block_quote_runs_to_message_end() -> None:

@@ -1,9 +1,8 @@
 """HTML exports of Telegram, Discord, Messenger and iMessage."""
 
 import pytest
-from hypothesis import given, settings
 
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.chat_pages import (
     DISCORD,
     FIRST,
@@ -107,21 +106,3 @@ def test_imessage_html_deduplicates_replies() -> None:
     assert [(item.author, item.own, item.text, format_time(item)) for item in document.items] == [
         ("Ben Hall", False, "I hate boats", "2026-06-13 21:25"), ("", True, "I love hiking", "2026-06-13 21:26"),
     ]  # fmt: skip
-
-
-@settings(max_examples=60, deadline=None, derandomize=True)
-@given(data=mutations(MESSENGER.encode()))
-def test_mutated_messenger_pages_are_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("message_1.html", data)
-
-
-@settings(max_examples=60, deadline=None, derandomize=True)
-@given(data=mutations(TELEGRAM.encode()))
-def test_mutated_telegram_pages_are_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("messages.html", data)
-
-
-@settings(max_examples=60, deadline=None, derandomize=True)
-@given(data=mutations(DISCORD.encode()))
-def test_mutated_discord_pages_are_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("general.html", data)

@@ -1,13 +1,12 @@
 """Discord, as DiscordChatExporter writes it."""
 
 import pytest
-from hypothesis import given, settings
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.chats.messages import split_author
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.discord import BEN, BOT, CHANNEL, message, to_json
 
 
@@ -70,9 +69,3 @@ def test_file_without_a_message_is_rejected_with_a_reason(data: bytes, code: str
     with pytest.raises(RejectedInputError) as rejection:
         parse_file("general.json", data, make_parse_options())
     assert rejection.value.code == code
-
-
-@settings(max_examples=150, deadline=None, derandomize=True)
-@given(data=mutations(to_json(CHANNEL)))
-def test_mutated_export_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("general.json", data)

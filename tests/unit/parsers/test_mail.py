@@ -3,7 +3,6 @@
 from datetime import UTC, datetime
 
 import pytest
-from hypothesis import given, settings
 
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.events.upload import UploadContext
@@ -12,7 +11,7 @@ from ingestion.parsers.registry import find_parser, parse_file
 from parley.profile.extraction import Author
 from tests.unit.ingestion.authorship import UPLOAD
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
+from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages
 from tests.unit.parsers.mail import remove_quotations
 from tests.unit.parsers.outlook import msg, msg_without_unicode
 from tests.unit.parsers.samples.mail import EML, HEAD, MBOX
@@ -204,12 +203,6 @@ def test_malicious_email_is_parsed_or_rejected(data: bytes) -> None:
     assert_parsed_or_rejected("a.eml", data)
 
 
-@settings(max_examples=60, deadline=None)
-@given(mutations(MBOX.encode()))
-def test_mutated_mailbox_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("inbox.mbox", data)
-
-
 @pytest.mark.parametrize(
     ("charset", "raw"),
     [
@@ -276,12 +269,6 @@ def test_other_outlook_items_are_rejected() -> None:
         parse_file("Ben.msg", msg({"001A": "IPM.Contact"}), make_parse_options())
     with pytest.raises(RejectedInputError, match="encrypted"):
         parse_file("a.msg", msg({"001A": "IPM.Note.SMIME"}), make_parse_options())
-
-
-@settings(max_examples=60, deadline=None)
-@given(mutations(msg({"001A": "IPM.Note", "1000": "I love lakes.", "0C1A": "Ana"})))
-def test_mutated_outlook_file_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("a.msg", data)
 
 
 def test_emlx_metadata_is_stripped() -> None:

@@ -1,12 +1,11 @@
 """SMS Backup & Restore's XML."""
 
 import pytest
-from hypothesis import given, settings
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.sms import BACKUP, BOMB, HEAD, OUTSIDE, sms
 
 
@@ -68,9 +67,3 @@ def test_backup_that_cannot_be_read_is_rejected_with_a_reason(data: str, code: s
     with pytest.raises(RejectedInputError) as rejection:
         parse_file("sms.xml", data.encode(), make_parse_options())
     assert rejection.value.code == code
-
-
-@settings(max_examples=150, deadline=None, derandomize=True)
-@given(data=mutations(BACKUP.encode()))
-def test_mutated_backup_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("sms.xml", data)

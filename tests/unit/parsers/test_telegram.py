@@ -4,7 +4,6 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from hypothesis import given, settings
 from telethon.tl import types
 
 from ingestion.connectors.telegram import serialize_text
@@ -12,7 +11,7 @@ from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.chats.telegram import normalize_chat_id
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.telegram import ACCOUNT, GROUP, message, to_json
 
 
@@ -118,18 +117,6 @@ def test_file_without_a_message_is_rejected_with_a_reason(data: bytes, code: str
     with pytest.raises(RejectedInputError) as rejection:
         parse_file("result.json", data, make_parse_options())
     assert rejection.value.code == code
-
-
-@settings(max_examples=150, deadline=None, derandomize=True)
-@given(data=mutations(to_json(GROUP)))
-def test_mutated_export_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("result.json", data)
-
-
-@settings(max_examples=80, deadline=None, derandomize=True)
-@given(data=mutations(to_json(ACCOUNT)))
-def test_mutated_account_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("result.json", data)
 
 
 def test_block_quotes_match_in_export_and_connector() -> None:

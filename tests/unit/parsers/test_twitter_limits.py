@@ -4,13 +4,10 @@ import json
 from typing import Any
 
 import pytest
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
 
 from ingestion.parsers import archives, twitter
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
-from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.samples.twitter import API_TWEETS, NOTE, TWEETS, api_tweet, items, make_zip, page, script, tweet
 
@@ -100,17 +97,3 @@ def test_wrongly_typed_fields_are_skipped(odd: object) -> None:
 def test_lone_surrogates_and_nuls_are_replaced() -> None:
     raw = b'{"data": [{"id": "1", "text": "a\\ud800b\\u0000c", "edit_history_tweet_ids": ["1"]}]}'
     assert items(parse_file("a.json", raw, make_parse_options()))["1"].text == "a\ufffdb\ufffdc"
-
-
-@settings(max_examples=150, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
-@given(data=st.data(), api=st.booleans())
-def test_mutated_file_is_parsed_or_rejected(data: st.DataObject, api: bool) -> None:
-    sample = bytearray(page() if api else script("tweets", TWEETS).encode())
-    for _ in range(data.draw(st.integers(1, 6))):
-        at = data.draw(st.integers(0, len(sample) - 1))
-        sample[at : at + data.draw(st.integers(0, 40))] = data.draw(st.binary(max_size=8))
-    try:
-        source = TwitterApiParser() if api else TwitterArchiveParser()
-        items(source.parse("mutated", bytes(sample), make_parse_options()))
-    except RejectedInputError as rejection:
-        assert str(rejection)

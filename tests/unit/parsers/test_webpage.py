@@ -3,15 +3,12 @@
 from datetime import UTC, date, datetime
 
 import pytest
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
 
 from ingestion.parsers.base import Item, ParsedDocument, RejectedInputError
 from ingestion.parsers.documents.markup import sanitize_html
 from ingestion.parsers.documents.webpage import WebPageParser, normalize_url
 from ingestion.parsers.registry import find_parser, parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.fuzzing import mutate
 from tests.unit.parsers.samples.webpage import POST
 
 ABOUT = """<html><head><title>Hi</title></head><body><div id="menu"><a href="/">home</a></div>
@@ -145,16 +142,6 @@ def test_invalid_characters_are_removed() -> None:
     words = page(text, ADDRESS)[1].text
     assert "cake" in words
     assert not any(mark in words for mark in "\x00\x01\x0b")
-
-
-@settings(max_examples=100, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
-@given(data=st.data(), text=st.sampled_from([POST, ABOUT]))
-def test_mutated_page_is_parsed_or_rejected(data: st.DataObject, text: str) -> None:
-    try:
-        document = WebPageParser().parse("mutated", mutate(data, text.encode()), make_parse_options())
-        assert document.text
-    except RejectedInputError as rejection:
-        assert str(rejection)
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,11 @@
 from datetime import timedelta
 
 import pytest
-from hypothesis import given, settings
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser, parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.whatsapp import ANDROID_US, IPHONE, make_zip
 
 
@@ -279,18 +278,6 @@ def test_only_invalid_date_is_skipped() -> None:
 )
 def test_agenda_or_diary_is_not_a_chat(text: str) -> None:
     assert type(find_parser("notes.txt", text.encode())).__name__ == "TextParser"
-
-
-@settings(max_examples=150, deadline=None, derandomize=True)
-@given(data=mutations((ANDROID_US + IPHONE).encode()))
-def test_mutated_chat_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("WhatsApp Chat with Ben.txt", data)
-
-
-@settings(max_examples=80, deadline=None, derandomize=True)
-@given(data=mutations(make_zip(**{"_chat.txt": IPHONE})))
-def test_mutated_zip_is_parsed_or_rejected(data: bytes) -> None:
-    assert_parsed_or_rejected("WhatsApp Chat - Ben.zip", data)
 
 
 def test_mixed_date_orders_are_parsed_and_invalid_date_warns() -> None:

@@ -50,6 +50,16 @@ MESSENGER: dict[str, Any] = {
 
 ANA = {"id": "U1", "name": "ana.s", "profile": {"real_name": "Ana Sousa", "display_name": "ana"}}
 BEN = {"id": "U2", "name": "ben", "profile": {"real_name": "Ben Hall", "display_name": ""}}
+TYPED = {"media": [], "reactions": [], "type": "text"}
+ENCRYPTED: dict[str, Any] = {
+    "participants": ["Ana Sousa", "José"],
+    "threadName": "José_12",
+    "messages": [
+        TYPED | {"isUnsent": False, "senderName": "José", "text": "schön", "timestamp": 1781385910000},
+        TYPED | {"isUnsent": True, "senderName": "Ana Sousa", "text": "gone", "timestamp": 1781385920000},
+    ],
+}  # fmt: skip
+
 SLACK_DAY: list[dict[str, Any]] = [
     {"type": "message", "user": "U1", "ts": "1781385910.002000", "text": "<@U2> I &lt;3 <https://a.example|this>"},
     {"type": "message", "subtype": "channel_join", "user": "U2", "ts": "1781385911.002000", "text": "<@U2> has joined"},
