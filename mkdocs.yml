@@ -53,6 +53,7 @@ nav:
       - reference/results.md
   - Contributors:
       - tour.md
+      - how-to/write-a-plugin.md
       - reference/architecture.md
       - reference/prompts.md
       - reference/design.md

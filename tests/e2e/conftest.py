@@ -31,6 +31,7 @@ from tests.e2e.server import JULY, ApiClient, assert_accepted
 from tests.e2e.stories import run_and_check
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
+from tests.kindle_plugin import install_plugin
 from tests.mail import MailServer
 
 
@@ -147,6 +148,7 @@ def ray_startup(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: Scripted
     state = tmp_path_factory.mktemp("july")
     port = find_free_port()
     settings = {"PARLEY_SERVE__PORT": str(port), **NO_ENTITIES, **llm_endpoint.environment}
+    settings["PYTHONPATH"] = str(install_plugin(tmp_path_factory.mktemp("plugin")))
     with ThreadPoolExecutor(2) as pool:
         polling = pool.submit(poll_until_up, port)
         other = pool.submit(lambda: start_server(state, JULY, **settings))
@@ -156,7 +158,7 @@ def ray_startup(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: Scripted
 
 @pytest.fixture(scope="session")
 def ray_server(ray_startup: Startup) -> RunningServer:
-    """A server on Ray, with the July clock and the scripted `llm`, whose processes tests may kill or suspend."""
+    """A server on Ray, with the July clock, the scripted `llm` and a plug-in. Tests may kill or suspend its parts."""
     return ray_startup.server
 
 

@@ -14,6 +14,8 @@ from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S
 from tests.e2e.conftest import Startup
 from tests.e2e.server import ApiClient
+from tests.kindle_plugin import list_blocks
+from tests.unit.parsers.sources import pack
 
 GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
 RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"
@@ -88,6 +90,14 @@ def test_every_listening_socket_is_on_loopback(ray_server: RunningServer) -> Non
     for expected in ("gcs_server", "raylet", "ProxyActor", "TwinHost"):
         assert any(expected in command for _, command in listeners), expected
     assert [(host, command) for host, command in listeners if not ip_address(host).is_loopback] == []
+
+
+def test_rays_processes_find_an_outside_parser(ray_client: ApiClient) -> None:
+    files = {"kindle.zip": pack({"documents/My Clippings.txt": list_blocks("text")[0]})}
+    accepted = ray_client.post_upload(ray_client.create_person("kim"), files).raise_for_status().json()
+    [file] = ray_client.wait_for_upload(accepted["upload_id"])
+    assert (file["state"], file["source"]) == ("ingested", "kindle")
+    assert "sailing" in ray_client.ask("kim", "What do you love?")["answer"]
 
 
 def test_state_folder_is_private_after_use(ray_server: RunningServer, ray_client: ApiClient) -> None:
