@@ -79,7 +79,7 @@ It is {now} ({timezone}).
 <evidence>
 {evidence}
 </evidence>"""
-"""Follows `OWNER_PROMPT` or `GUEST_PROMPT`."""
+"""The first user message, after the system prompt `OWNER_PROMPT` or `GUEST_PROMPT`."""
 
 SAMPLES_NOTE = "Samples of how they write, for drafts only: {samples}"
 """Added to the `situation` if the owner has written anything."""
