@@ -634,8 +634,8 @@ ON CONFLICT DO NOTHING;
 DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 
 -- name: bar_from_chat
-UPDATE bot_group SET removed = array_append(removed, mark_of(chat_user)) FROM bot_account
-WHERE project = %(id)s AND person = %(person)s AND mark_of(chat_user) <> ALL(removed);
+UPDATE bot_group g SET removed = array_append(removed, mark_of(chat_user)) FROM bot_account a
+WHERE a.service = g.service AND project = %(id)s AND person = %(person)s AND mark_of(chat_user) <> ALL(removed);
 
 -- name: leave_as_guest
 WITH requests AS (DELETE FROM seat_request WHERE project = %(id)s AND person = %(person)s AND NOT is_declined)

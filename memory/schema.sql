@@ -1051,10 +1051,12 @@ CREATE TABLE bot_account (
     -- Where their next direct messages go, as the name and arguments of one of the bot's actions, and until when.
     awaited          text[] NOT NULL DEFAULT '{}',
     awaited_until    timestamptz,
+    service          text NOT NULL,
+    session          text NOT NULL,
     PRIMARY KEY (id),
-    UNIQUE (chat_user),
-    UNIQUE (person),
-    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
+    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
+    UNIQUE (service, chat_user),
+    UNIQUE (person, service)
 );
 
 -- The hash of the one-time code by which a person links their account.
@@ -1077,9 +1079,10 @@ CREATE TABLE bot_group (
     -- The topic in which it was linked, and hashes of the users who have been removed from its project.
     thread           text NOT NULL DEFAULT '',
     removed          text[] NOT NULL DEFAULT '{}',
-    PRIMARY KEY (chat),
-    UNIQUE (project),
-    FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
+    service          text NOT NULL,
+    PRIMARY KEY (service, chat),
+    FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE,
+    UNIQUE (project, service)
 );
 
 -- The members who joined in the chat, and so were told that the whole group reads what their twin says.
@@ -1087,7 +1090,8 @@ CREATE TABLE bot_member (
     project          text NOT NULL,
     person           text NOT NULL,
     transaction_id   text NOT NULL,
-    PRIMARY KEY (project, person),
+    service          text NOT NULL,
+    PRIMARY KEY (project, person, service),
     FOREIGN KEY (project, person) REFERENCES project_member(project, person) ON DELETE CASCADE
 );
 
@@ -1102,7 +1106,8 @@ CREATE TABLE bot_post (
     transaction_id   text NOT NULL,
     question         text NOT NULL DEFAULT '',
     thread           text NOT NULL DEFAULT '',
-    PRIMARY KEY (chat, message),
+    service          text NOT NULL,
+    PRIMARY KEY (service, chat, message),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
 );
 CREATE INDEX bot_post_question ON bot_post (chat, room) WHERE question <> '';
@@ -1119,7 +1124,8 @@ CREATE TABLE bot_message (
     account          text,
     sent_at          timestamptz NOT NULL DEFAULT clock_timestamp(),
     transaction_id   text NOT NULL,
-    PRIMARY KEY (chat, topic, key)
+    service          text NOT NULL,
+    PRIMARY KEY (service, chat, topic, key)
 );
 CREATE INDEX bot_message_id ON bot_message (chat, message);
 
@@ -1128,7 +1134,8 @@ CREATE TABLE bot_update (
     mark             text NOT NULL,
     handled_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
     transaction_id   text NOT NULL,
-    PRIMARY KEY (mark)
+    service          text NOT NULL,
+    PRIMARY KEY (service, mark)
 );
 
 -- How far the bot with this address has read.
@@ -1136,7 +1143,8 @@ CREATE TABLE bot_cursor (
     address          text NOT NULL,
     position         text NOT NULL,
     transaction_id   text NOT NULL,
-    PRIMARY KEY (address)
+    service          text NOT NULL,
+    PRIMARY KEY (service, address)
 );
 
 -- A hash of the addresses to which people's text is sent. It is NULL until a server has started.

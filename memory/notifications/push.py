@@ -49,15 +49,15 @@ class PushStore(PostgresStore):
         await self._postgres.execute("drop_push_subscription", person=person, endpoint=endpoint)
 
     async def name_unreachable(
-        self, people: Collection[str], project: str, *, has_mail: bool, has_bot: bool
+        self, people: Collection[str], project: str, *, has_mail: bool, chat_services: list[str]
     ) -> dict[str, str]:
         """Return by UID the names of those people to whom no push, e-mail or chat would bring a project's question.
 
         Args:
             has_mail: The server sends e-mail.
-            has_bot: The server has a chat bot.
+            chat_services: The names of those on which the server's bot runs.
         """
         rows = await self._postgres.fetch_all(
-            "unreachable_people", people=[*people], project=project, has_mail=has_mail, has_bot=has_bot
+            "unreachable_people", people=[*people], project=project, has_mail=has_mail, chat_services=chat_services
         )
         return dict(rows)

@@ -85,9 +85,8 @@ WHERE uid = ANY(%(people)s)
   AND NOT EXISTS (SELECT FROM push_subscription WHERE person = uid)
   AND NOT (%(has_mail)s AND EXISTS (
       SELECT FROM email_settings WHERE person = uid AND address IS NOT NULL AND NOT muted @> '{invited,proposed}'))
-  AND NOT (%(has_bot)s AND (
-      EXISTS (SELECT FROM bot_account WHERE person = uid AND chat <> '')
-      OR EXISTS (SELECT FROM bot_member WHERE person = uid AND project = %(project)s)))
+  AND NOT EXISTS (SELECT FROM bot_account WHERE person = uid AND chat <> '' AND service = ANY(%(chat_services)s))
+  AND NOT EXISTS (SELECT FROM bot_member WHERE person = uid AND project = %(project)s AND service = ANY(%(chat_services)s))
 ORDER BY name, uid;
 
 -- ────────────────────────────────────────────────────────────────── the inbox ──

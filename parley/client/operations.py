@@ -186,7 +186,7 @@ class Operations:
 
     @operation("POST", "/people/{uid}/bot-codes")
     def create_bot_code(self, uid: str) -> models.BotCode:
-        """Create a code that links your twin to your direct chat with the bot, in place of any earlier chat."""
+        """Create a code that links your twin to a direct chat with the bot. Each chat service can have one."""
 
     @operation("POST", "/people/{uid}/calendar-feed")
     def create_calendar_feed(self, uid: str) -> models.CalendarFeed:

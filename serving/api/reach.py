@@ -91,5 +91,5 @@ async def name_unreachable(question: RoomQuestion, services: Services, access: A
         others,
         question.project,
         has_mail=Mailer(services.settings).is_configured,
-        has_bot=bool(services.settings.bot),
+        chat_services=list(services.settings.bot),
     )

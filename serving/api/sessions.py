@@ -11,7 +11,7 @@ from typing import Annotated, Literal, NamedTuple
 from pydantic import ConfigDict, Field, ValidationError
 
 from memory.accounts.sessions import SignInToken
-from memory.bot.store import BotStore
+from memory.bot.store import put_link_code
 from memory.journal.membership import Invitation
 from memory.notifications.addresses import AddressStore
 from negotiation.poll.rules.registry import list_rules
@@ -241,14 +241,14 @@ async def create_sign_in_link(services: Services, access: Access, uid: Uid, base
 @route("POST /people/{uid}/bot-codes", status=201, errors=[404, 409])
 @operation(is_self("uid"))
 async def create_bot_code(services: Services, access: Access, uid: Uid) -> BotCode:
-    """Create a code that links your twin to your direct chat with the bot, in place of any earlier chat."""
+    """Create a code that links your twin to a direct chat with the bot. Each chat service can have one."""
     if not services.settings.bot:
         raise RequestError("This server has no chat bot.", 409, "Its operator can connect one to a chat service.")
     if services.settings.auth.issuer == LOCAL_ISSUER and not access.caller.session:  # as for a sign-in link
         raise RequestError("Only a signed-in browser can link a chat.", 403, f"Run `parley sign-in {uid}`.")
 
     code = secrets.token_hex(12)
-    await BotStore(services.adapters.postgres).put_code(uid, code, timedelta(minutes=LINK_MINUTES))
+    await put_link_code(services.adapters.postgres, uid, code, timedelta(minutes=LINK_MINUTES))
     return BotCode(code=code)
 
 

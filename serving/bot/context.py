@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from memory.bot.store import BotAccount, BotStore, LinkedGroup
 from parley.errors import RequestError
+from parley.identity import derive_id
 from serving.api.operation import Operation
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
@@ -65,6 +66,10 @@ class BotMember:
         self.screen = bot.open_screen(account.chat, account.id)
         # Like a token, the link ends when they sign out everywhere else, or are suspended.
         self.access = bot.authorise(Caller(self.uid, self.uid, issued_at=account.linked_at.timestamp()))
+
+    def identify(self, update: Incoming) -> str:
+        """Return the key that makes an update's operation safe to repeat. Its own ID may recur on another service."""
+        return derive_id("update", self.bot.service, update.id).hex
 
     def call[**P, R](self, operation: Operation[P, R], *args: P.args, **kwargs: P.kwargs) -> Awaitable[R]:
         """Call an operation as this person."""

@@ -8,7 +8,6 @@ from textwrap import shorten
 from memory.erasure.references import ERASED_ANSWER
 from parley.chat import GroupQuestion
 from parley.events.chat import WITHDRAWN_ANSWER
-from parley.identity import derive_id
 from parley.profile.sources import POSTED
 from parley.rooms.outcomes import Question
 from parley.rooms.requests import ListRequest, OptionRequest
@@ -26,7 +25,6 @@ from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled
 
 _PAUSE = timedelta(minutes=5)
-_SESSION = "chat bot"
 _UNSPOKEN = (
     "That went to your twin, which tells the group none of it. "
     "So does what you write next, until you have finished or pause for five minutes."
@@ -47,13 +45,9 @@ _ALL_TURNS = 1_000_000
 
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "", *, in_confidence: bool = False) -> str:
     """Store a message for the twin, or what a button has `picked`. `write_answers` goes on."""
-    body = ChatIn(message=picked or update.words, session_id=_SESSION, message_id=_identify_message(update))
+    body = ChatIn(message=picked or update.words, session_id=member.account.session, message_id=member.identify(update))
     await member.call(leave_message, member.uid, body, in_confidence=in_confidence)
     return ""
-
-
-def _identify_message(update: Incoming) -> str:
-    return derive_id("update", update.id).hex
 
 
 async def listen(
@@ -106,7 +100,7 @@ async def confide(member: BotMember, update: Incoming, *earlier: str, cause: str
         cause: Why it went nowhere else.
     """
     await tell_twin(member, update, in_confidence=True)
-    lines = (*earlier, _identify_message(update))
+    lines = (*earlier, member.identify(update))
     asked = await list_private_questions(member)
     answers = await _list_answers(member, asked)
     buttons: dict[str, BotAction] = {label: ("forward", *action, *lines) for label, action in answers.items() if action}
@@ -124,7 +118,7 @@ async def confide(member: BotMember, update: Incoming, *earlier: str, cause: str
 
 async def join_lines(member: BotMember, lines: Collection[str]) -> str:
     """Return the text of those messages to the twin that have these IDs."""
-    turns = await member.call(list_turns, member.uid, _SESSION)
+    turns = await member.call(list_turns, member.uid, member.account.session)
     return "\n".join(turn.content for turn in turns if turn.role == "person" and turn.message_id in lines)
 
 
@@ -141,7 +135,7 @@ async def show_limits(member: BotMember, update: Incoming) -> str:
 
 async def show_answers(member: BotMember) -> None:
     """Show the twin's new answers, and delete those that were erased or withdrawn."""
-    turns = await member.call(list_turns, member.uid, _SESSION, _ALL_TURNS)
+    turns = await member.call(list_turns, member.uid, member.account.session, _ALL_TURNS)
     cards = {}
     for age, turn in zip(reversed(range(len(turns))), turns, strict=True):
         if turn.role == "twin" and turn.content not in (ERASED_ANSWER, WITHDRAWN_ANSWER):
@@ -155,11 +149,11 @@ async def show_answers(member: BotMember) -> None:
 
 async def write_answers(member: BotMember) -> None:
     """Have the twin answer the messages that wait, also after a restart."""
-    turns = await member.call(list_turns, member.uid, _SESSION)
+    turns = await member.call(list_turns, member.uid, member.account.session)
     answered = {turn.message_id for turn in turns if turn.role == "twin"}
     for turn in turns:
         if turn.message_id not in answered and turn.content.strip():
-            body = ChatIn(message=turn.content, session_id=_SESSION, message_id=turn.message_id)
+            body = ChatIn(message=turn.content, session_id=member.account.session, message_id=turn.message_id)
             await member.call(send_message, member.uid, body)
 
 
@@ -211,7 +205,7 @@ async def _list_buttons(member: BotMember, answer: TurnOut) -> dict[str, BotActi
 
 async def pass_on(member: BotMember, _: Incoming, message_id: str, project: str) -> str:
     """Post the comment, or put to a project the question, that the twin's answer has offered."""
-    turns = await member.call(list_turns, member.uid, _SESSION)
+    turns = await member.call(list_turns, member.uid, member.account.session)
     offer = {turn.message_id: turn.group_question for turn in turns if turn.role == "twin"}.get(message_id)
     return await _send_offer(member, offer, project, message_id) if offer else OUTDATED
 

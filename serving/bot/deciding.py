@@ -68,9 +68,9 @@ async def decide(member: BotMember, update: Incoming) -> str:
         secret=update.command == "secret",
     )
     # First, or the room could be shown before its topic is known.
-    room = derive_room_id(body, member.access, update.id)
+    room = derive_room_id(body, member.access, member.identify(update))
     await remember(member, update, room, question=hash_question(update), thread=update.thread)
-    await member.call(open_room, body, update.id)
+    await member.call(open_room, body, member.identify(update))
     return ""
 
 
@@ -251,7 +251,7 @@ async def remark(member: BotMember, update: Incoming, room: str, proposal: str =
     if update.command == "veto":
         return await object_to(member, update, room, proposal)
     if update.command == "tell":
-        await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
+        await member.call(post_room_message, room, MessageIn(text=update.words), member.identify(update))
         return "Your comment is posted."
     return await conversation.confide(member, update, cause=member.bot.spell(_HOW_TO_REMARK))
 

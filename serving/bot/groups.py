@@ -64,11 +64,14 @@ _LINK_TERMS = (
     "debates. Send it to nobody else."
 )
 _ANONYMOUS = "That has not counted, because I cannot tell who sent it. Please send it under your own name."
+_LINK_ACCOUNT_FIRST = (
+    "For a new project, say /link alone. To link a project of yours, first send me /account CODE in a direct chat."
+)
 _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
 
 
 async def link(bot: ChatBot, update: Incoming) -> None:
-    """Make a private group a new project, if the operator allows this user to."""
+    """Link a private group to a new project, or to the one that is named, if the operator allows this user to."""
     if update.user not in list_admins(bot.service, bot.services.settings):
         setting = f"PARLEY_BOT__{bot.service.upper()}__ADMINS"
         advice = f"You may not link groups. My operator can add {update.user} to {setting}."
@@ -79,8 +82,22 @@ async def link(bot: ChatBot, update: Incoming) -> None:
     except ChatRefusal as refusal:
         await bot.answer(update, str(refusal))
         return
-    project = Project(id=f"{derive_uid_stem(title)}-{token_hex(4)}", title=title)
-    await bot.store.add_group(update.chat, project, update.user, update.thread)
+    if update.words:
+        await _attach(bot, update)
+    else:
+        project = Project(id=f"{derive_uid_stem(title)}-{token_hex(4)}", title=title)
+        await bot.store.add_group(update.chat, project, update.user, update.thread)
+
+
+async def _attach(bot: ChatBot, update: Incoming) -> None:
+    """Link a group to the project whose ID follows the command. Only its owner may, since all in the group can join."""
+    member = await bot.find_member(user=update.user)
+    if member is None:
+        await bot.answer(update, bot.spell(_LINK_ACCOUNT_FIRST))
+        return
+    await member.access.require(owns_project("id"), id=update.words)
+    if not await bot.store.attach_group(update.chat, update.words, update.thread):
+        await bot.answer(update, "That project has a group on this chat service already.")
 
 
 async def show_group(bot: ChatBot, chat: str) -> None:

@@ -37,7 +37,7 @@ async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
         False,
         (),
         ASK_IF_LARGE,
-        update.id,
+        member.identify(update),
         is_forwarded=bool(update.forwarded_from),
         caption="" if update.forwarded_from else update.words[:_MAX_CAPTION_CHARS],
     )

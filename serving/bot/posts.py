@@ -31,7 +31,7 @@ async def add_comment(member: BotMember, update: Incoming, room: str, answered: 
     state = await member.call(get_room_details, room)
     parents = [said.id for said in state.conversation if answered and said.id == answered.post and said.text]
     body = MessageIn(text=update.words, replies_to=parents[0] if parents else None)
-    comment = await member.call(post_room_message, room, body, update.id)
+    comment = await member.call(post_room_message, room, body, member.identify(update))
     await remember(member, update, room, post=comment.id)
 
     if state.status == "closed":  # Said once, since people go on talking under a decision.
@@ -45,7 +45,7 @@ async def add_comment(member: BotMember, update: Incoming, room: str, answered: 
 async def add_post(member: BotMember, update: Incoming, group: LinkedGroup, answered: GroupPost | None) -> None:
     """Post a message in the project's conversation."""
     body = ProjectMessageIn(text=update.text, replies_to=(answered and answered.post) or None)
-    post = await member.call(post_message, group.project, body, update.id)
+    post = await member.call(post_message, group.project, body, member.identify(update))
     await remember(member, update, "", post=post.id)
 
 
@@ -55,7 +55,9 @@ async def correct_post(member: BotMember, update: Incoming, group: LinkedGroup, 
         state = await member.call(get_room_details, earlier.room)
         if any((said.id, said.text) == (earlier.post, update.words.strip()) for said in state.conversation):
             return  # A withdrawal would take the proposal with it.
-        comment = await member.call(post_room_message, earlier.room, MessageIn(text=update.words), update.id)
+        comment = await member.call(
+            post_room_message, earlier.room, MessageIn(text=update.words), member.identify(update)
+        )
         await member.call(withdraw_room_message, earlier.room, earlier.post)
         await remember(member, update, earlier.room, post=comment.id)
     else:

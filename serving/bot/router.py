@@ -145,6 +145,8 @@ def _explain_refusal(update: Incoming) -> str:
     """Say who may do what was refused. The operations' own words are about rooms, projects and tokens."""
     if update.command == "learn" or update.text == identify_button(groups.LEARN):
         return "Only the group's owner can do that."
+    if update.command == "link":
+        return "You own no project with that ID. For a new project, send the command alone."
     if update.command == "reopen":
         return "Only those who take part in that question can reopen it."
     if update.command in ("close", "cancel"):

@@ -34,7 +34,7 @@ async def run_bot(service: str, services: Services) -> None:
                 open_messenger(service, services.settings) as messenger,
             ):
                 log.info("the chat bot is connected", extra={"service": service, "address": messenger.address})
-                await _work(ChatBot(service, messenger, services, BotStore(postgres)), lock)
+                await _work(ChatBot(service, messenger, services, BotStore(postgres, service)), lock)
         except (PluginError, ChatRefusal, ChatOutage) as error:  # Only these are known to quote no secret.
             log.warning("the chat bot cannot connect", extra={"service": service, "error": str(error)})
         except Exception as error:

@@ -81,7 +81,7 @@ async def _check_bot(service: str, settings: Settings) -> DoctorFinding:
             address = messenger.address
     except (PluginError, ChatRefusal, ChatOutage) as error:
         return DoctorFinding("failed", name, str(error))
-    except Exception as error:  # noqa: BLE001 (A plug-in can raise anything, and its message may quote a token.)
+    except Exception as error:  # noqa: BLE001  A plug-in can raise anything, and its message may quote a token.
         return DoctorFinding("failed", name, f"Its plug-in raised {type(error).__name__}.")
     if not list_admins(service, settings):
         advice = f"set PARLEY_BOT__{service.upper()}__ADMINS"

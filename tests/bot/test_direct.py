@@ -66,7 +66,7 @@ class Chat:
         return [seen for seen in self.ben.read(self.direct) if "In your direct chat with me" in seen.text]
 
     def _list_turns(self, role: str) -> list[str]:
-        return [turn.content for turn in self.api.list_turns(self.uid, "chat bot") if turn.role == role]
+        return [turn.content for turn in self.api.list_turns(self.uid, "chat bot on telegram") if turn.role == role]
 
     def list_told(self) -> list[str]:
         return self._list_turns("person")

@@ -449,8 +449,8 @@ async def test_a_crash_while_sending_leaves_no_stray_message(
     bot: Messenger, group: str, ann: MatrixUser, postgres: Postgres, texts: list[str]
 ) -> None:
     with pytest.raises(SyncError):
-        await Screen(bot, CrashingStore(postgres), group).show("menu", {"dish": Card(["Soup"])})
-    await Screen(bot, BotStore(postgres), group).show("menu", {"dish": Card(texts)})
+        await Screen(bot, CrashingStore(postgres, "matrix"), group).show("menu", {"dish": Card(["Soup"])})
+    await Screen(bot, BotStore(postgres, "matrix"), group).show("menu", {"dish": Card(texts)})
     assert [seen.text for seen in ann.read(group)] == texts
 
 

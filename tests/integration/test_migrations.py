@@ -7,6 +7,7 @@ import psycopg
 import pytest
 
 from memory import embedded_postgres, postgres
+from memory.bot.store import BotStore
 from memory.postgres import Postgres
 from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
@@ -95,3 +96,43 @@ async def test_a_database_from_before_the_baseline_is_refused(conninfo: str, nam
     with pytest.raises(ServerFailed, match=r"Start it once with 0\.6\.0"):
         await Postgres(conninfo).open()
     assert list_applied(conninfo) == names
+
+
+async def test_the_bots_rows_of_an_earlier_version_get_the_service_of_their_ids(
+    conninfo: str, migrations: Path
+) -> None:
+    rows = """
+        INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('{name}', '', 'UTC', '');
+        INSERT INTO project VALUES ('{name}', '', '');
+        INSERT INTO project_member (project, person, place, transaction_id) VALUES ('{name}', '{name}', 1, '');
+        INSERT INTO bot_account VALUES ('{name}', '{user}', '{name}', '{chat}', now(), '');
+        INSERT INTO bot_group VALUES ('{chat}', '{name}', NULL, false, '');
+        INSERT INTO bot_member VALUES ('{name}', '{name}', '');
+        INSERT INTO bot_post VALUES ('{chat}', 'post', '{name}', '', '', '');
+        INSERT INTO bot_message VALUES ('{chat}', 'terms', '', '', 'sent', '', '{{}}', NULL, now(), '');
+        INSERT INTO bot_update VALUES (mark_of('{name}'), now(), '');
+        INSERT INTO bot_cursor VALUES ('{address}', '{name}', '');"""
+    services = {
+        "telegram": {"user": "7", "chat": "-100", "address": "@parley_bot"},
+        "matrix": {"user": "@ana:example.org", "chat": "!room", "address": "@parley:example.org"},
+    }
+    later = {file: file.read_bytes() for file in migrations.iterdir() if file.name >= "0016"}
+    for file in later:
+        file.unlink()
+    async with Postgres(conninfo):
+        with psycopg.connect(conninfo) as connection:
+            for name, ids in services.items():
+                connection.execute(rows.format(name=name, **ids).encode())
+    for file, content in later.items():
+        file.write_bytes(content)
+
+    async with Postgres(conninfo) as database:
+        for name, ids in services.items():
+            store = BotStore(database, name)
+            account = await store.find_account(user=ids["user"])
+            assert (account.person, account.session) == (name, "chat bot")
+            assert [(group.chat, group.joined) for group in await store.list_groups()] == [(ids["chat"], (name,))]
+            assert await store.find_post(ids["chat"], "post")
+            assert await store.find_message(ids["chat"], "sent")
+            assert await store.is_handled(name)
+            assert await store.load_cursor(ids["address"]) == name

@@ -637,7 +637,9 @@ async def test_a_new_subscription_replaces_the_oldest_of_too_many(group: Group) 
 async def test_an_address_reaches_only_while_mail_is_sent_to_it(group: Group) -> None:
     async def list_unreachable(*, has_mail: bool) -> list[str]:
         people = [group.ana, group.ben]
-        return [*await group.subscriptions.name_unreachable(people, group.id, has_mail=has_mail, has_bot=True)]
+        return [
+            *await group.subscriptions.name_unreachable(people, group.id, has_mail=has_mail, chat_services=["slack"])
+        ]
 
     assert await list_unreachable(has_mail=True) == [group.ben]
     assert await list_unreachable(has_mail=False) == [group.ana, group.ben]

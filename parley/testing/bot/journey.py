@@ -305,8 +305,9 @@ class JourneyContract:
         see(ben, of_ben, "What should change?")
         ben.say(of_ben, "Too loud.")  # without the app's Reply
         be_told(ben, of_ben, "You have objected. The mediator, not the group")
-        told_twin = [turn.content for turn in club.api.list_turns("benedict", "chat bot") if turn.role == "person"]
-        assert told_twin == ["I love darts."]
+        [session] = club.api.list_sessions("benedict")
+        turns = club.api.list_turns("benedict", session.session_id)
+        assert [turn.content for turn in turns if turn.role == "person"] == ["I love darts."]
 
         comment = ben.say(group, "Is there a tram?", proposal.id)
         see(cleo, group, "Is there a tram?")

@@ -90,7 +90,9 @@ function renderDetailsForm(me) {
 /** @param {Session} me */
 export async function showBotCode(me) {
   const { code } = await post("/people/{uid}/bot-codes", { uid: me.uid });
-  const hint = "On Matrix, type ! for the slash. It works once, for 15 minutes. Whoever sends it can act as you.";
+  const hint =
+    "If the bot’s commands begin with another sign, such as !, type that for the slash. " +
+    "It works once, for 15 minutes. Whoever sends it can act as you.";
   const command = input("code", { readonly: true, value: `/account ${code}` });
   openDialog("Link your chat", field("Send this to the bot in a direct chat", command, hint));
   command.select();
