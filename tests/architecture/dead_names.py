@@ -32,12 +32,13 @@ class DeadNames(Vulture):
 
 
 def find_external_uses() -> set[str]:
-    """Return the names used by the generated client, the web page and SQL queries."""
+    """Return the names used by the generated client, the web page, SQL queries and entry points."""
     places = (
         (Path("parley/client").glob("models.py"), r"(?m)^    (\w+):"),
         (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
         (Path("serving/web").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
         (Path("memory").rglob("*.sql"), r"(?:->>? '|#>>? '\{[\w,]*,)(\w+)"),
+        ([Path("pyproject.toml")], r'(?m)^[\w-]+ = "[\w.]+:(\w+)"'),
     )
     return {name for files, use in places for file in files for name in re.findall(use, file.read_text())}
 

@@ -3,7 +3,7 @@
 import asyncio
 import logging
 import os
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
@@ -12,6 +12,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from ingestion.parsers.base import UnpackedFile
 from ingestion.pipeline import DONE, JobOutcome
 from ingestion.unpacking import Unpacker
 from memory.files.originals import FolderStore, OriginalStore
@@ -307,13 +308,13 @@ async def test_zip_members_are_ingested_once(adapters: Adapters, ana: str) -> No
 
 async def test_read_error_rejects_only_that_file(adapters: Adapters, ana: str, monkeypatch: pytest.MonkeyPatch) -> None:
     write_files(adapters, ana, "a.md", "torn.md", "z.md")
-    whole: Callable[[Unpacker], bytes] = Unpacker._read_up_to_limit
+    whole = Unpacker.iter_files
 
-    def broken(unpacked: Unpacker) -> bytes:
+    def broken(unpacked: Unpacker) -> Iterator[UnpackedFile]:
         if unpacked.name == "torn.md":
             raise OSError(5, "Input/output error")
-        return whole(unpacked)
+        yield from whole(unpacked)
 
-    monkeypatch.setattr(Unpacker, "_read_up_to_limit", broken)
+    monkeypatch.setattr(Unpacker, "iter_files", broken)
     assert await make_watcher(adapters).scan() == 3
     assert await count_files(adapters, ana) == {"queued": 2, "failed": 1}
