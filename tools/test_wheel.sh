@@ -19,7 +19,7 @@ trap clean_up EXIT
 echo "Building the wheels"
 rm -rf build  # setuptools would package stale files from an earlier build.
 for project in . client; do "$uv" build --quiet --wheel --python .venv --out-dir "$work" "$project"; done
-rm -rf build
+rm -rf build parley.egg-info  # Python would find its entry points before the installed ones, also once they are stale.
 cd "$work"
 du -h ./*.whl
 
