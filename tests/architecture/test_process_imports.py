@@ -31,6 +31,10 @@ PROCESSES = {
     "driver": ("serving.supervision.driver, serving.runtime.twin_hosts", {*APPLICATION, "psycopg"}),
     "proxy": ("serving.http.gate", APPLICATION),
     "replica": ("serving.app", {PARSERS, "procrastinate"}),
+    "replica that lists the sources": (
+        "ingestion.connectors.builtin, ingestion.connectors.kinds",
+        {PARSERS, "caldav", "googleapiclient", "telethon", "tweepy"},
+    ),
     "twin host": ("serving.twins.host", {PARSERS, "fastapi", "serving.api"}),
     "twin actor": ("serving.twins.actor, actors.hosting.twin_actor", {PARSERS, "fastapi", "psycopg", "redis"}),
     "projector host": ("serving.workers.hosts, serving.workers.scheduler, serving.workers.tasks", {PARSERS, "fastapi"}),

@@ -1,7 +1,10 @@
 """Connection validation, secret separation and polling."""
 
+import re
+import traceback
 from base64 import urlsafe_b64encode
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from struct import pack
@@ -9,8 +12,10 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from pydantic import SecretStr, create_model
 
-from ingestion.connectors.base import FetchedFile, FetchResult
+from ingestion.connectors.base import ConnectorConfig, FetchedFile, FetchResult
+from ingestion.connectors.builtin import WEBSITE, IcalConfig
 from ingestion.connectors.kinds import Connectors
 from ingestion.parsers.base import RejectedInputError
 from ingestion.polling import ConnectorPoller
@@ -21,7 +26,7 @@ from memory.journal.documents import DocumentStore
 from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.errors import RequestError
+from parley.errors import IngestionError, RequestError
 from parley.people import Person
 from parley.settings import load_settings
 
@@ -59,6 +64,47 @@ def test_rejected_secret_is_not_echoed() -> None:
     with pytest.raises(RejectedInputError) as rejection:
         CONNECTORS.validate_connection("telegram", "climbers", {"session": "not-a-session-but-secret"}, None)
     assert "not-a-session-but-secret" not in f"{rejection.value} {rejection.value.what_to_do}"
+
+
+@pytest.mark.parametrize("secret", [SecretStr, SecretStr | None, list[SecretStr]], ids=str)
+def test_every_field_that_holds_a_secret_is_stored_apart(secret: Any) -> None:
+    form = create_model("Form", __base__=ConnectorConfig, name=str, token=secret)
+    assert replace(WEBSITE, form=form).secrets == {"token"}
+
+
+@pytest.mark.parametrize("fields", [{"token": SecretStr}, {"name": str, "account": IcalConfig}], ids=["name", "nested"])
+def test_a_form_that_would_show_a_secret_is_refused(fields: dict[str, Any]) -> None:
+    with pytest.raises(ValueError, match="no secret"):
+        replace(WEBSITE, form=create_model("Form", __base__=ConnectorConfig, **fields))
+
+
+def test_a_wrong_setting_is_named_without_its_value() -> None:
+    given = {"telegram": {"api_id": "hunter2", "api_hsh": "hunter2"}}
+    steps = " ".join(Connectors(load_settings(connectors=given)).list_setup_steps("telegram"))
+    assert re.findall(r"(\w+) PARLEY_CONNECTORS__TELEGRAM__(\w+)", steps) == [
+        ("Correct", "API_ID"),
+        ("Set", "API_HASH"),
+        ("Correct", "API_HSH"),
+    ]
+    assert "hunter2" not in steps
+
+
+@pytest.mark.parametrize(
+    ("connector", "kind_of_error", "message"),
+    [
+        ("missing_sdk:Connector", RejectedInputError, "No module named 'missing_sdk'"),
+        (Mock(side_effect=KeyError("hunter2")), RejectedInputError, "does not load (KeyError)"),
+        (lambda *_: Mock(fetch=Mock(side_effect=KeyError("hunter2"))), IngestionError, "not be read (KeyError)"),
+    ],
+    ids=["import", "build", "fetch"],
+)
+async def test_a_faulty_plugin_fails_its_poll_without_quoting_a_secret(
+    connector: Any, kind_of_error: type[Exception], message: str
+) -> None:
+    connectors = Connectors(CONNECTORS.settings, {"faulty": replace(WEBSITE, connector=connector)})
+    with pytest.raises(kind_of_error, match=re.escape(message)) as raised:
+        await connectors.fetch("faulty", {"address": "ana.example"}, {})
+    assert "hunter2" not in "".join(traceback.format_exception(raised.value))
 
 
 class PagedConnector:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
 
@@ -11,6 +12,7 @@ from ingestion.connectors.host import parse_url
 from ingestion.connectors.kinds import Connectors
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
+from ingestion.polling import ConnectorPoller
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
@@ -89,6 +91,26 @@ async def test_long_outage_is_recorded_once(
                     source, CONNECTORS, lambda: CONNECTORS.fetch("ical", {"name": "Work", "url": site.base_url}, {})
                 )
     events = await journal.read_kinds(twin_address("ana"), [CalendarCovered])
+    assert [record.event.is_stale for record in events] == expected
+
+
+@pytest.mark.parametrize(("cursor", "expected"), [({"read_at": NOW.isoformat()}, [True]), ({"page": 3}, [])])
+async def test_a_calendar_whose_plugin_is_gone_is_no_longer_trusted(
+    postgres: Postgres, clock: FixedClock, cursor: dict[str, object], expected: list[bool]
+) -> None:
+    uid = f"gone-{len(expected)}"
+    await Registry(postgres).put_person(Person(uid=uid, name="Ana"), "t")
+    store = ConnectionStore(postgres, clock)
+    journal = PostgresJournal(postgres, clock)
+    await store.put(ConnectionKey(person=uid, kind="gone", name="Work"), {}, {}, 900)
+    (source,) = await store.list_for_person(uid)
+    await store.advance(source, cursor)
+
+    poller = ConnectorPoller(store, Mock(), CONNECTORS, LiveCalendars(store, journal, clock, Mock()))
+    outcome = await poller.poll(source)
+
+    assert (outcome.again, outcome.reason) == (False, "not_configured")
+    events = await journal.read_kinds(twin_address(uid), [CalendarCovered])
     assert [record.event.is_stale for record in events] == expected
 
 
