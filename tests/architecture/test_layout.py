@@ -84,7 +84,7 @@ def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
 def test_the_classes_functions_and_prompts_of_the_tour_are_in_the_files_that_it_names() -> None:
     quoted = re.findall(r"`([\w./]+)`", (REPOSITORY / TOUR).read_text())
     code = "\n".join(read_sources()[name] for name in quoted if name.endswith(".py"))
-    names = {part for name in quoted if not name.endswith(".py") for part in name.split(".")}
+    names = {part for name in quoted if "/" not in name for part in name.split(".")}
     assert {"Pass", "_negotiate"} <= names
     assert names - set(re.findall(r"\w+", code)) == set()
 
