@@ -102,10 +102,14 @@ class Connectors:
         Raises:
             RejectedInputError: If the plug-in is gone, broken or not set up, or the values do not fit its form.
         """
+        return self.build(kind), parse_config(self.kinds[kind].form, values)
+
+    def build(self, kind: str) -> Connector[Any, Any]:
+        """Build a kind's connector. Raises `RejectedInputError` if the plug-in is gone, broken or not set up."""
         declared = self._require_ready(kind)
         settings = self._read_settings(kind)
         host = ConnectorHost(kind, self.settings.clock, settings.networks, self.settings.pause_scale)
-        return _build(declared.connector, settings, host), parse_config(declared.form, values)
+        return _build(declared.connector, settings, host)
 
     def open_consent(self, kind: str, redirect_uri: str, verifier: str) -> ConsentFlow:
         """Build a kind's OAuth flow. Raises `RequestError` if it has none, or is gone, broken or not set up."""

@@ -344,6 +344,11 @@ class Parser(ABC):
     content: Literal["document", "media", "mail", "chat", "assistant", "assistant_export"] = "document"
     sidecar: str = ""
 
+    def __init_subclass__(cls) -> None:
+        """Refuse a priority that cannot be sorted. Then only this plug-in fails to load, and not every parser."""
+        if not isinstance(cls.priority, int):
+            raise TypeError(f"{cls.__name__}.priority must be a number, such as ParserPriority.EXPORT.")
+
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a file is in this format. By default, that is whether it has one of the `suffixes`.
 

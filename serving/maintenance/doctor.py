@@ -6,11 +6,15 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, aclosing, suppress
 from functools import partial
+from itertools import chain
 
 import httpx
 from rich.console import Console
 from rich.markup import escape
 
+from ingestion.connectors.base import ConnectorKind
+from ingestion.connectors.kinds import Connectors
+from ingestion.parsers.base import Parser, RejectedInputError
 from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
@@ -24,14 +28,14 @@ from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
 from parley.llm.prices import describe_models
 from parley.llm.traffic import describe_trouble
-from parley.plugins import PluginError
+from parley.plugins import PluginError, PluginGroup, list_plugins, load_plugin
 from parley.ports import ChatModel
 from parley.settings import Settings
 from parley.settings.groups import JOB_MODELS
 from parley.settings.model_choice import ModelChoice
 from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from parley.system.processes import ServerFailed, make_private
-from serving.bot.messenger import ChatOutage, ChatRefusal, list_admins, open_messenger
+from serving.bot.messenger import ChatOutage, ChatRefusal, ChatService, list_admins, open_messenger
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages
@@ -41,7 +45,11 @@ _CHAT_PROMPT_TOKENS = 1_000  # besides the evidence
 _MAX_DETAIL_CHARS = 300
 _SAMPLED_TEXTS = 1_000
 _KEY_PACKAGES = ("ray", "autogen-agentchat", "mem0ai", "graphiti-core", "psycopg", "onnxruntime", "pypdf")
-
+_PLUGIN_KINDS: dict[PluginGroup, type] = {
+    "parley.parsers": Parser,
+    "parley.connectors": ConnectorKind,
+    "parley.messengers": ChatService,
+}
 
 _OFFLINE = DoctorFinding("ok", "language model", "none, so Parley runs in offline mode")
 
@@ -61,7 +69,8 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
         line = f"[{colour}]{finding.status:6}[/] {finding.name}: {escape(finding.detail)}"
         Console(highlight=False, soft_wrap=True, quiet=quiet).print(line)
 
-    for finding in (*_check_packages(), *_check_extras(settings), *_check_stores(settings), *_check_server(settings)):
+    installation = chain(_check_packages(), _check_extras(settings), _check_plugins(), _check_connectors(settings))
+    for finding in chain(installation, _check_stores(settings), _check_server(settings)):
         record(finding)
     for service in settings.bot:
         record(await _check_bot(service, settings))
@@ -223,6 +232,40 @@ def _check_extras(settings: Settings) -> Iterator[DoctorFinding]:
         else:
             status = "failed" if extra in list_required_extras(settings) else "ok"
             yield DoctorFinding(status, f"extra {extra}", f"not installed. {format_install_hint(extra)}")
+
+
+def _check_plugins() -> Iterator[DoctorFinding]:
+    """Load every plug-in. Name those that load, and say why each other one does not."""
+    for group, kind in _PLUGIN_KINDS.items():
+        title = group.removeprefix("parley.")
+        loaded = []
+        for name in list_plugins(group):
+            if kind is ChatService and name in ("matrix", "telegram") and not has_extra("bot"):
+                continue  # Parley's own are optional, and `_check_extras` has said how to get them.
+            try:
+                load_plugin(group, name, kind)
+                loaded.append(name)
+            except PluginError as error:
+                yield DoctorFinding("failed", title, str(error))
+
+        if list_plugins(group):
+            yield DoctorFinding("ok", title, ", ".join(loaded) or "none")
+        else:
+            yield DoctorFinding("failed", title, "not even Parley's own are installed; run `make install`")
+
+
+def _check_connectors(settings: Settings) -> Iterator[DoctorFinding]:
+    """Build each connector that is set up, because loading its plug-in does not yet import its SDK."""
+    connectors = Connectors(settings)
+    for kind in connectors.kinds:
+        steps = connectors.list_setup_steps(kind)
+        if steps and kind in settings.connectors:  # The operator has begun to set it up.
+            yield DoctorFinding("failed", f"connector {kind}", " ".join(steps))
+        elif not steps:
+            try:
+                connectors.build(kind)
+            except RejectedInputError as error:
+                yield DoctorFinding("failed", f"connector {kind}", str(error))
 
 
 def _check_stores(settings: Settings) -> Iterator[DoctorFinding]:

@@ -1,7 +1,11 @@
 """The doctor advises, and switches nothing off. The model's answers are scripted."""
 
 import inspect
+import json
+import os
 import re
+import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +26,7 @@ from parley.system.models import ENGLISH_ENCODER, MULTILINGUAL_ENCODER
 from serving.maintenance.doctor import check_llm, run_checks
 from tests.contracts.memories import make_memory
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
+from tests.fakes.plugins import write_package
 from tests.fakes.right_answers import answer_rightly
 from tests.integration.model_client import connect_model
 
@@ -204,3 +209,46 @@ async def test_an_announced_shutdown_is_reported_and_no_default_has_one(name: st
 @pytest.mark.parametrize(("name", "hint"), [("nobody:big", "Unknown provider"), ("anthropic:x", "ANTHROPIC_API_KEY")])
 async def test_wrong_settings_are_explained(name: str, hint: str) -> None:
     assert hint in (await examine(name=name))["connection"].detail
+
+
+BROKEN_PLUGINS = """
+from ingestion.connectors.base import ConnectorConfig, ConnectorKind
+from ingestion.parsers.base import Parser
+
+class Recipes(Parser):
+    def parse(self, name, data, options): ...
+
+class Form(ConnectorConfig):
+    name: str
+
+FORUM = ConnectorKind(title="Forum", description="Your posts.", form=Form, connector="forum_sdk:Connector")
+"""
+UNSORTABLE = "from ingestion.parsers.base import Parser\nclass Urgent(Parser):\n    priority = 'high'"
+
+
+def test_each_plugin_that_does_not_load_is_reported_and_stops_no_other(tmp_path: Path) -> None:
+    offered = {
+        "parley.parsers": {"recipes": "Recipes"},
+        "parley.connectors": {"forum": "FORUM", "wiki": "WIKI"},
+        "parley.messengers": {"pigeon": "Recipes"},
+    }
+    write_package(tmp_path, "parley_broken", BROKEN_PLUGINS, offered)
+    write_package(tmp_path, "parley_urgent", UNSORTABLE, {"parley.parsers": {"urgent": "Urgent"}})
+    environment = os.environ | {"PYTHONPATH": str(tmp_path), "PARLEY_STATE": str(tmp_path / "state")}
+    environment |= {"PARLEY_CONNECTORS__WEBSITE__NETWERKS": "10.0.0.0/8"}
+    command = [sys.executable, "-m", "serving", "doctor", "--json"]
+    result = subprocess.run(command, env=environment, capture_output=True, text=True)
+
+    findings = [DoctorFinding(**finding) for finding in json.loads(result.stdout)["checks"]]
+    failed = {finding.name: finding.detail for finding in findings if finding.status == "failed"}
+    assert result.returncode == 1
+    assert list(failed) == ["parsers", "connectors", "messengers", "connector forum", "connector website"]
+    assert "'urgent' of parley_urgent cannot be loaded. TypeError: Urgent.priority must be" in failed["parsers"]
+    assert "'wiki' of parley_broken cannot be loaded" in failed["connectors"]
+    assert "'pigeon' of parley_broken is not a serving.bot.messenger.ChatService" in failed["messengers"]
+    assert "No module named 'forum_sdk'" in failed["connector forum"]
+    assert "Correct PARLEY_CONNECTORS__WEBSITE__NETWERKS" in failed["connector website"]
+
+    loaded = {finding.name: set(finding.detail.split(", ")) for finding in findings if finding.status == "ok"}
+    assert {"recipes", "text"} <= loaded["parsers"]
+    assert {"matrix", "telegram"} <= loaded["messengers"]
