@@ -72,7 +72,7 @@ from parley.text.quotation import name_or_default
 
 
 class _JustRestricted(VoteError):
-    """The person withdrew permission to use a profile entry or post while their twin was writing from it."""
+    """Raised if a person withdraws permission to use a profile entry or post while their twin is writing from it."""
 
 
 def _drop_reasons(check: TwinVerdicts) -> TwinVerdicts:
@@ -80,18 +80,18 @@ def _drop_reasons(check: TwinVerdicts) -> TwinVerdicts:
     return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
 
 
-def _find_allowing(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
-    """Return the disclosure policy, of one per project, that lets the twin share most of the `cited` evidence.
+def _find_widest_policy(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
+    """Return the disclosure policy under which the twin may share the most profile entries among `cited`.
 
-    An asker may have several projects in common with the twin's person. This picks the project under which the answer
-    is checked and logged.
+    Somebody who asks the twin a question may have several projects in common with its person, and each project has one
+    of the `policies`. The answer is checked for privacy, and logged, under the project that this picks.
     """
     ids = {evidence.id for evidence in cited}
     return max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
 
 
 class Twin:
-    """The agent of one person. It holds what is known about them (`memory`), and lets them correct that (`editor`).
+    """The agent of one person. It holds what is known about them (`memory`), and lets them correct it (`editor`).
 
     Its methods come in four groups, in this order:
 
@@ -138,7 +138,7 @@ class Twin:
         return self
 
     async def ready(self) -> None:
-        """Do nothing. A remote caller awaits this to make the twin's host load it before the first real call."""
+        """Do nothing. Calling this remotely makes the server load the twin, so that the first real call is fast."""
 
     async def warm_up(self) -> None:
         """Load and cache the profile's indexes and vectors, so that the first chat message is answered sooner.
@@ -154,8 +154,8 @@ class Twin:
         """Answer a chat message that the caller has already stored in the journal, and store the answer.
 
         The sender's earlier unanswered messages in the session are answered first. A repeated call returns the stored
-        answer. `TwinChat.answer` in `actors/chatting/twin_chat.py` writes it, with `OWNER_PROMPT` or `GUEST_PROMPT`
-        from `actors/chatting/prompts.py`.
+        answer. `TwinChat.answer` in `actors/chatting/twin_chat.py` writes the answer, with `OWNER_PROMPT` or
+        `GUEST_PROMPT` from `actors/chatting/prompts.py`.
 
         Raises:
             RetrievalError: The journal has no such message.
@@ -181,7 +181,7 @@ class Twin:
         return shown.narrow(MessageAnswered).event.answer
 
     async def stop_replies(self, session_id: str) -> None:
-        """Cancel the replies in progress or waiting for the person's own messages in a chat session ("Stop")."""
+        """Cancel the replies, running or queued, to the messages that the twin's own person sent in a chat session."""
         await self.memory.refresh()
         for message in select(self._fold.state.unanswered.values(), MessageSent):
             if message.event.session_id == session_id and message.event.sender == self.person:
@@ -222,13 +222,15 @@ class Twin:
     ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a chat message from a teammate or a planner program, using only what the person shares with them.
 
-        The reply is released only if the twin is sure enough that its person would be content with it. The person's own
-        words that it cites are added to their disclosure log. Quotes of other people are not, because their authors may
-        withdraw them.
+        The reply is sent only if the twin is sure enough that its person would be content with it. Any words of the
+        person that the reply cites are added to the person's disclosure log, their record of what was shared with whom.
+        Quotes of other people are not logged, because their authors may withdraw them.
 
         Args:
-            projects: The projects that the sender and the person have in common. If the message names one of them, only
-                what that project may hear is used.
+            search: The request with which the twin's memory is searched for the message.
+            projects: The IDs of the projects that the sender and the person have in common. If the message was sent in
+                one of these, the twin uses only what that project may hear.
+            stopwatch: Measures the time spent searching.
 
         Returns:
             The answer, and the events to store with it.
@@ -239,23 +241,23 @@ class Twin:
         sayable = await select_sayable(policies, sent.content, self.memory.selector, self._similarity, search.cited)
 
         async def is_sure(reply: Reply) -> bool:
-            """Return whether the person would likely be content for the asker to read this reply and its quotes."""
+            """Return whether the twin's person would likely be content for the asker to read `reply` and its quotes."""
             text = join_answer(reply.text, [cited.quote for cited in reply.evidence])
             rated = Utterances(
                 [text], {"question": sent.content}, [cited.id for cited in reply.evidence], [sent.content]
             )
-            return await self._jobs.is_sure(_find_allowing(policies, reply.evidence), self.memory.selector, rated)
+            return await self._jobs.is_sure(_find_widest_policy(policies, reply.evidence), self.memory.selector, rated)
 
         answer, changes = await self._chat.answer(message, replace(search, sayable=sayable), stopwatch, is_sure)
 
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
-        allowing = _find_allowing(policies, answer.evidence)
+        widest = _find_widest_policy(policies, answer.evidence)
         asker = None if is_planner_id(sent.sender) else sent.sender
-        await self._log_briefing(allowing.project, said, asker, program=sent.program, question=sent.content)
+        await self._log_briefing(widest.project, said, asker, program=sent.program, question=sent.content)
         return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
-        """Run a self-test: ask the twin about a fact that its person confirmed, and see if it finds and uses it.
+        """Run a self-test: ask the twin `fact.question`, and report whether it finds and uses the known answer.
 
         Neither the question nor the answer is stored.
         """
@@ -265,12 +267,14 @@ class Twin:
     async def examine_votes(self, question: RoomQuestion) -> list[float]:
         """Run a self-test: predict how the person voted in a past poll, from what the twin knew before the vote.
 
+        Nothing is stored.
+
         Args:
             question: The poll's question, as it was first asked.
 
         Returns:
-            For each list of options on which the person showed a preference, the share (0 to 1) of the twin's
-            favourites that they also ranked first. Nothing is stored.
+            One score from 0 to 1 for each of the poll's lists of options on which the person showed a preference. The
+            score is the share of the twin's top-ranked options that the person also ranked first.
 
         Raises:
             LlmError: The LLM failed, so nothing was measured.
@@ -280,17 +284,17 @@ class Twin:
             return await replay_votes(self._judge, policy.profile, question)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank the request's options for the person, or suggest some, and store and return that recommendation.
+        """Rank the request's options for the person, or suggest options if it has none. Store and return the result.
 
         A repeated request ID returns the stored recommendation.
         """
         return await self._store_recommendation(await self.adviser.recommend(request))
 
     async def watch(self, request: WatchRequest) -> RecommendationRecord | None:
-        """Look for anything in a project's news that the person should act on, and return a recommendation or None.
+        """Return a recommendation if recent changes in a project call for the person to act, and otherwise None.
 
-        One LLM call compares the project's plan (its standing decisions) with new posts, decisions and profile entries.
-        Without anything new, no call is made. A recommendation is stored, and a repeated request ID returns the stored
+        One LLM call compares the project's decisions in force with the new posts, decisions and profile entries. If
+        nothing is new, the LLM is not called. A recommendation is stored, and a repeated request ID returns the stored
         one. `serving/workers/watching.py` calls this in the background.
         """
         stored = await self._dependencies.journal.find(self._stream, f"recommendation:{request.id}")
@@ -308,7 +312,7 @@ class Twin:
         return recommendation and await self._store_recommendation(recommendation)
 
     async def read_project_texts(self, project: str, ids: Sequence[str]) -> list[Evidence]:
-        """Load a project's messages and notes by their journal IDs, omitting withdrawn, replaced or withheld text."""
+        """Load a project's messages and notes by their journal IDs, without text that was taken back or replaced."""
         return await self.memory.retrieval.shared.load_texts(project, ids)
 
     async def _store_recommendation(self, recommendation: RecommendationRecord) -> RecommendationRecord:
@@ -332,16 +336,16 @@ class Twin:
         *,
         is_quick: bool = False,
     ) -> MemberBrief:
-        """Return a brief: the statements about the person that a project may hear, most relevant to `topic` first.
+        """Return a brief: what a project's members may hear about the twin's person, most relevant to `topic` first.
 
-        Teammates and planner programs use briefs to plan around the person. What a brief reveals is added to the
-        person's disclosure log.
+        Teammates and planners (outside programs) use briefs to plan around the person. The brief's statements are added
+        to the person's disclosure log, their record of what was shared with whom.
 
         Args:
-            period: If given, the brief also says how many hours the person can work in it.
+            period: If given, the brief also says how many hours the person can work in this period.
             asker: The ID of the person who asks, or None if a program does.
-            program: The planner ID of the program that asks, if any.
-            is_quick: Choose among many statements by embeddings alone, instead of having the LLM shortlist them.
+            program: The ID of the planner that asks, or "" if a person does.
+            is_quick: If there are too many statements, choose among them by embedding similarity, without an LLM call.
         """
         briefer = await self._load_briefer(project, topic)
         brief = await briefer.write_brief(topic, period, is_quick=is_quick)
@@ -352,12 +356,12 @@ class Twin:
     async def answer_inquiry(self, project: str, question: str, asker: str | None, program: str = "") -> TwinAnswer:
         """Answer a question that a teammate or a program puts to a project's twins, such as "Who can drive?".
 
-        The answer uses only what the person lets that project hear, and the project's decisions. It is added to the
-        person's disclosure log before it is returned.
+        The answer uses only what the person lets that project hear, and the project's decisions. The answer is first
+        added to the person's disclosure log, their record of what was shared with whom.
 
         Args:
             asker: The ID of the person who asks, or None if a program does.
-            program: The planner ID of the program that asks, if any.
+            program: The ID of the program that asks, or "" if a person does.
         """
         briefer = await self._load_briefer(project, question)
         decisions = await self._dependencies.find_decisions(project, question, None)
@@ -369,9 +373,10 @@ class Twin:
         return answer
 
     async def _load_briefer(self, project: str, topic: str) -> Briefer:
-        """Build the `Briefer` that tells a project about the person, with their own posts there on `topic`.
+        """Build the `Briefer`, which tells a project's members and programs what they may hear about the person.
 
-        The person's latest chat messages are read into the profile first, so that it is up to date.
+        It gets the person's current profile, updated from their latest chat messages, and their posts to the project
+        about `topic`.
         """
         await self.memory.read_ahead_of_queue()
         policy = await self.editor.load_policy(project)
@@ -391,15 +396,17 @@ class Twin:
     ) -> None:
         """Record in the person's disclosure log what the twin has told a teammate or a program outside a room.
 
-        The log has one line per project, day, asker and question, and only what that line lacks is written. So a
-        program that asks every minute does not flood the log.
+        Repeated calls for the same project, day, asker and question store only what is new, so a program that asks
+        every minute does not flood the log.
 
         Args:
             said: The profile entries and posts that were revealed, in the wording that the asker got.
             asker: The ID of the person who asked, or None for a `program`.
+            program: The ID of the program that asked, or "".
             question: What was asked, or "" for a brief (a summary of the person on a topic).
             answer: The twin's answer to `question`.
-            read: The IDs of all entries and posts in the answer's prompt. Erasing any of them erases the answer.
+            read: The IDs of all entries and posts that the LLM saw when it wrote `answer`. If the person erases any of
+                these, the logged answer is erased too.
         """
         today = self._dependencies.clock.now().date()
         line = BRIEF_PREFIX + derive_id("brief", project, today, question, asker, program).hex[:16]
@@ -425,8 +432,8 @@ class Twin:
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the twin's opening statement in a room and, in a debate, its confidential note for the mediator.
 
-        The profile entries and posts behind both are logged before they leave the twin. If the person restricts one of
-        those while the twin is writing, it starts again, once.
+        The profile entries and posts used for either are first recorded in the person's disclosure log. If the person
+        withdraws permission to use one while the twin is writing, the twin starts again, once.
 
         Raises:
             VoteError: The twin cannot take part now, for example because a store is unavailable.
@@ -436,9 +443,10 @@ class Twin:
         return await self._write_opening(question, mode)
 
     async def _write_opening(self, question: RoomQuestion, mode: Mode) -> Opening:
-        """Write the twin's opening statement and note once, from the person's current profile and permissions.
+        """Make one attempt to write the twin's opening statement in a room, and its confidential note to the mediator.
 
-        The result also says whether the twin is still reading text, and has a hash of the limits that it knew.
+        The result also says whether messages or files are still waiting to be turned into profile entries. It has a
+        hash of the person's limits too, by which the room can later tell that the note is out of date.
         """
         # Ask before the profile is loaded. An import that ends in between would be neither in it nor reported.
         importing = await self.memory.has_waiting_text()
@@ -450,9 +458,10 @@ class Twin:
         return opening.replace(importing=importing, limits_digest=digest)
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
-        """Return the twin's reply, if any, to another participant in a debate, and additions to its mediator's note.
+        """Return the twin's reply, if any, to another participant in a debate.
 
-        The profile entries and posts behind both are logged before they leave the twin.
+        The result may also have profile entries to add to the twin's confidential note for the mediator. All entries
+        and posts that were used are first recorded in the person's disclosure log.
 
         Raises:
             VoteError: The twin cannot take part now, for example because a store is unavailable.
@@ -463,11 +472,14 @@ class Twin:
             return await self._build_speaker(policy, question).write_reply()
 
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Give a room the twin's verdicts (ratings and vetoes) on a draft's options, using private knowledge too.
+        """Return the twin's verdicts (ratings and vetoes) on the options in `draft`, for a room's poll or debate.
 
-        The room gets no reasons. Those are stored for the person alone (see `load_explanations`), and only if the draft
-        is one that people may see. The disclosure log records which profile entries go to the mediator, and which hard
-        limits stood against an option.
+        The twin judges by private profile entries too, so the room gets the verdicts without their reasons. The reasons
+        are stored for the person alone (see `load_explanations`), unless the draft is a mediator's proposal that has
+        yet to be cleared of leaks (`draft.may_strike`).
+
+        The person's disclosure log records which profile entries go to the mediator, and which hard limits stood
+        against an option.
 
         Raises:
             VoteError: The twin cannot take part now, for example because a store is unavailable.
@@ -489,13 +501,14 @@ class Twin:
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
         check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
-        settles = check.settles and not await self._is_resting()
+        settles = check.settles and not await self._must_pause_agreeing()
         return response.replace(check=check.replace(may_speak=policy.mode != "only_vote", settles=settles))
 
-    async def _is_resting(self) -> bool:
+    async def _must_pause_agreeing(self) -> bool:
         """Return whether the twin must pause agreeing to proposals on its person's behalf.
 
-        The person gets a daily digest of such agreements. The twin pauses while one has been unread for over a week.
+        The person gets a daily digest of the agreements made for them. The pause lasts for as long as a digest older
+        than a week is unread.
         """
         before = self._dependencies.clock.now() - MAX_UNREAD_TIME
         return await self._dependencies.has_unread_digest(self.person, before)
@@ -512,14 +525,15 @@ class Twin:
     async def _give_verdicts(
         self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge, reading: ReadingStatus
     ) -> ResponseToDraft:
-        """Run the `Judge` on a draft, and mark the verdicts if text that the twin has yet to read could change them.
+        """Judge the options in `draft`, and flag the result if messages or files not yet in the profile may matter.
 
-        It first adds context to `policy`: the person's posts that the twin has cited in the room and, in a poll of a
-        project to which they belong, other members' messages about the question.
+        This first adds two kinds of evidence to `policy`. One is the person's posts that the twin has cited in the
+        room. The other, only in a poll and if the person is a project member, is other members' messages about the
+        question.
 
         Args:
-            reading: The status of the person's imports. Take it before loading `policy`, or an import that ends in
-                between is neither in the profile nor reported as unread.
+            reading: Whether messages or files are still being turned into profile entries. Get this before loading
+                `policy`, or an import that ends in between is neither in the profile nor flagged.
         """
         if not (policy.is_guest or draft.is_proposal):
             policy.conversation = await self.memory.retrieval.shared.search_messages(question)
@@ -539,10 +553,10 @@ class Twin:
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
-        """Return the twin's public objection to a proposal, or None if it has nothing that it may say.
+        """Return the twin's public objection to a proposal, or None if it has no argument that the group may hear.
 
-        It is written only from those profile entries in `entry_ids` that the group may hear. The ones that it cites are
-        logged first.
+        `entry_ids` are the profile entries that speak against the proposal. The twin uses only these, and skips any
+        that the group may not hear. The entries that it cites are first recorded in the person's disclosure log.
 
         Raises:
             VoteError: The twin cannot take part now, for example because a store is unavailable.
@@ -552,7 +566,10 @@ class Twin:
             return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
 
     async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
-        """Describe in words each profile entry or appointment that a verdict cites by ID. Show only the person."""
+        """Return a description of the profile entry or appointment with each of these IDs, in order.
+
+        The descriptions are private: show them to nobody but the twin's person.
+        """
         profile = await self.memory.profile()
         return [describe_evidence(profile, id) for id in ids]
 
@@ -566,10 +583,11 @@ class Twin:
             return await asyncio.to_thread(list_busy_times, policy.profile, question, period)
 
     async def may_need_unread(self, question: RoomQuestion, draft: DraftToJudge | None = None) -> bool:
-        """Return whether text that the twin has not read yet could hold a limit, such as an allergy, that matters.
+        """Return whether a room's question is of a kind for which an overlooked limit, such as an allergy, matters.
 
-        It could if an option has dishes, or if the question may be about food or a place. The options are those of
-        `draft`, or else the question's own. A draft without options gives False.
+        Callers ask this when some of the person's messages or files are not in the profile yet. It is True if an option
+        has dishes, or if the question may be about food or a place. The options are those of `draft` if that is given,
+        and otherwise the question's. A draft without options gives False.
         """
         options = draft.options if draft else question.options
         has_dishes = any(option.facts.dishes for option in options)
@@ -578,7 +596,8 @@ class Twin:
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List the person's limits, appointments and strong dislikes that newly conflict with an adopted decision.
 
-        Those that the twin knew when it voted are left out. Show the result only to the person.
+        `query` describes the decision. Anything that the twin already knew when it voted is left out. Show the result
+        only to the person.
 
         Raises:
             VoteError: The twin could not load its state.
@@ -590,12 +609,12 @@ class Twin:
     async def digest_limits(self) -> str:
         """Return a hash of everything that can make an option impossible for the person.
 
-        A room compares it with the hash stored with the twin's verdicts, and asks again before closing if they differ.
-        It covers hard limits, appointments, booked tasks and costs, and whether text is unread. It also covers the
-        projects in which the twin may agree on the person's behalf, so that no room closes on a permission that has
-        been withdrawn.
+        A room stores this hash with the twin's verdicts. If the hash has changed by the time the room closes, the twin
+        must judge again.
 
-        The person's latest chat messages are read first, because one may state a limit.
+        The hash covers hard limits, appointments, booked tasks and costs, and whether any messages or files are not in
+        the profile yet. It also covers the projects in which the twin may agree on the person's behalf, so that no room
+        closes on a withdrawn permission. The profile is first updated from the person's latest chat messages.
         """
         await self.memory.read_ahead_of_queue()
         reading = await self.memory.check_reading()
@@ -604,7 +623,7 @@ class Twin:
         unread = profile.has_unread, bool(reading.unread), reading.is_running
         duties = [id for id, booking in self._fold.state.bookings.items() if booking.tasks or booking.costs]
         settling = sorted(project for project, mode in self._fold.state.modes.items() if mode == "settle_for_me")
-        if settling and await self._is_resting():
+        if settling and await self._must_pause_agreeing():
             settling = []
         return derive_id("all_limits", stated, digest_limits(profile), unread, *duties, *settling).hex
 
@@ -628,7 +647,7 @@ class Twin:
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person marked "do not use", and that a room's winning option may break.
 
-        Such limits count in no vote, so this is how the person can learn that the result conflicts with one.
+        The twin ignores such limits when it votes, so the person needs this warning about the result.
         """
         async with self._enter_room(question, DraftToJudge(options=(winner,))) as policy:
             return await check_unused(self._judge, policy, question, winner)
@@ -636,8 +655,9 @@ class Twin:
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, str]:
         """Return the one-sentence reason for each of the twin's verdicts in a room, by option ID, for its person only.
 
-        A reason may quote any message or post that the twin read while judging. So the result is empty if one of those
-        posts has been withdrawn, or one of those messages is among the `hidden` message IDs.
+        A reason may quote any room message or project post that the twin saw while judging. So the whole result is
+        empty if such a post has been withdrawn, or such a message is in `hidden`, the IDs of the room's hidden
+        messages.
         """
         explained = await self._load_explained(room)
         if explained is None or not set(hidden).isdisjoint(explained.messages):
@@ -655,8 +675,12 @@ class Twin:
         """Bring the twin's state up to date, and yield the policy that says what it may use and say in a room.
 
         Every method that serves a room runs inside this block. A `ServerError` in it, such as a store's outage, becomes
-        a `VoteError`, so that the room goes on without this twin. An `LlmError` is left as it is. The arguments are
-        those of `ProfileEditor.load_policy`.
+        a `VoteError`, so that the room goes on without this twin. An `LlmError` is left as it is.
+
+        Args:
+            question: The room's question.
+            draft: The options to be judged, if any. They help to decide which profile entries apply.
+            for_conflicts: The caller only looks for conflicts with an adopted decision, which may save an LLM call.
         """
         try:
             await self.memory.refresh()
@@ -670,7 +694,8 @@ class Twin:
     async def _load_explained(self, room: str) -> Explained | None:
         """Return the latest stored reasons for the twin's verdicts in a room, or None if there are none.
 
-        Reasons from before the person last made the twin forget something also give None, since they may quote it.
+        The result is also None if the person has told the twin to forget anything since the reasons were stored,
+        because a reason may quote what was forgotten.
         """
         await self.memory.catch_up()
         stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
@@ -681,10 +706,11 @@ class Twin:
     async def _save_explanations(
         self, question: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, str]
     ) -> None:
-        """Store the reasons for the twin's verdicts in a room, by option ID, with the IDs of the texts that it read.
+        """Store the one-sentence reason for each of the twin's verdicts in a room. `explanations` are by option ID.
 
-        Nothing is stored if they are unchanged, or if the person made the twin forget something while it was judging,
-        since a reason may quote that.
+        The IDs of the messages and posts that the twin saw are stored too, since a reason may quote them. Nothing is
+        stored if all this is unchanged, or if the person has told the twin to forget anything since `policy` was
+        loaded.
         """
         event = Explained(project=question.project, room=question.room, explanations=explanations)
         if explanations:
@@ -714,7 +740,8 @@ class Twin:
         If the person later forgets or restricts one of them, this record tells which rooms to withdraw it from.
 
         Raises:
-            VoteError: The person has restricted one of them since `policy` was loaded, so the text must not be sent.
+            VoteError: The person has restricted one of them since `policy` was loaded, so nothing written from them may
+                be sent.
         """
         if not ids:
             return
@@ -731,15 +758,19 @@ class Twin:
             raise _JustRestricted("what it may say has just changed", retryable=True)
 
     def _build_disclosure(self, question: RoomQuestion) -> DisclosureRecord:
-        """Return an empty disclosure log record for a room, naming as readers the other participants and its opener."""
+        """Start a record, for the person's disclosure log, of what the twin shares in the room that asks `question`.
+
+        The record's audience is the room's opener and participants, except the person. The caller adds what is shared.
+        """
         audience = {*question.participants, question.opened_by or self.person} - {self.person}
         return DisclosureRecord(project=question.project, room=question.room, audience=tuple(sorted(audience)))
 
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
         """Append a record to the disclosure log, in which the person can see what their twin has shared with whom.
 
-        An identical record is stored only once. The exception is a record that cites entries or posts: after any
-        withdrawal it is stored anew, since it may share again what was taken back.
+        A record that is already in the log is not stored again, with one exception. If it names profile entries or
+        posts, and the person has withdrawn anything since, it is stored anew, because it may share again what was
+        withdrawn.
         """
         since = self._fold.state.told.withdrawn_version if record.named else 0
         new = NewEvent(

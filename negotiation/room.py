@@ -43,7 +43,7 @@ from parley.rooms.results import Result
 
 
 def form_group_chat(people: Sequence[str]) -> ChatTeam:
-    """Return an AutoGen group chat that passes messages between these people's twins. It is a room's default `chat`."""
+    """Return an AutoGen group chat that passes messages between these people's twins. Rooms use this by default."""
     from negotiation.twins.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 
     return GroupChat(people)
@@ -66,8 +66,8 @@ class Room:
         activate_twin: Loads a twin before its first call, so that loading does not use up its time to answer.
         is_llm_available: Tells whether the LLM works again, before a round that failed in an outage is repeated. With
             None, rounds have no time limit for the LLM.
-        find_wake: Returns when the server last started or woke from sleep. Deadlines are extended after that, so that
-            people have time to answer.
+        find_wake: Returns the time at which the server last started or woke from sleep. Deadlines are extended after
+            such downtime, so that people have time to answer.
         queue: Limits how many debates the server works on at once. Without one, the room never waits.
     """
 
@@ -107,8 +107,8 @@ class Room:
     async def run(self) -> Result:
         """Load the room's events, process all new input, and return the latest result. The room may still be open.
 
-        An unexpected exception is recorded and raised. When the same one occurs for the third time, the round ends with
-        the outcome `failed` instead, so that a broken room is not retried without pause.
+        An unexpected exception is recorded and raised. On its third occurrence, a result with the outcome `failed` is
+        returned instead, so that a broken room is not retried endlessly.
 
         Raises:
             RoomSuspended: The room is a draft that its opener has yet to confirm, so it has no result.
@@ -143,8 +143,8 @@ class Room:
     async def _run_rounds(self) -> None:
         """Run rounds until the stored result and summary cover all input, and schedule the room's next wake-up.
 
-        A round is one cycle of asking the twins and counting. One that new input makes obsolete is abandoned for
-        another. The wake-up is for the deadline, a retry, or the debate's next run.
+        A round is one cycle of asking the twins and counting. If new input makes a round obsolete, it is abandoned and
+        another begins. The room is woken for its deadline, for a retry, or when the mediator is next due to propose.
         """
         await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
         while not self._history.is_settled or self._history.has_stale_summary:
@@ -152,16 +152,17 @@ class Room:
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):
-                    async with self._take_turn():
+                    async with self._hold_queue_slot():
                         await self._hold_round()
                 await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
 
     @asynccontextmanager
-    async def _take_turn(self) -> AsyncGenerator[None]:
-        """If the debate is due for a pass (one run with its LLM calls), wait for a free slot, and hold it in the block.
+    async def _hold_queue_slot(self) -> AsyncGenerator[None]:
+        """Wait for one of the server's limited slots for debates, and hold it until the `async with` block ends.
 
-        The wait comes before the round starts, so it uses none of the round's time limits. A poll, or a room without a
-        queue, does not wait.
+        A slot is needed only if the debate is due for a pass: a run in which twins speak and the mediator proposes. A
+        poll, or a room that was given no `queue`, never waits. The wait does not count towards any time limit for the
+        LLM.
 
         Raises:
             RoundSuperseded: New input arrived during the wait. The caller starts over, and the room keeps its place in
@@ -184,8 +185,9 @@ class Room:
     async def _hold_round(self) -> None:
         """Run one round (ask the twins, count, store the result), or store the cancellation if the room was cancelled.
 
-        New input starts a new round. Otherwise the interrupted one is resumed. An outage is raised for the caller to
-        retry. Any other error is recorded and raised, until its third occurrence ends the round as `failed`.
+        If there is no new input, this resumes the round that was interrupted. A temporary error, such as an outage, is
+        raised for the caller to retry. Any other error is recorded and raised, but its third occurrence is stored as a
+        result with the outcome `failed` instead.
         """
         if self._history.has_new_submissions or self._history.queued_since:
             await self._journal.begin_round()
@@ -203,16 +205,16 @@ class Room:
                 raise
 
     async def _load_participants(self) -> None:
-        """Reload the twins of the room's original and current participants, if the room was given `load_twins`."""
+        """Reload the twins of the room's original and current participants, if there is a `load_twins` callback."""
         if self._load_twins:
             seated = self._history.get_config(self._history.current).question.participants
             self._participants = await self._load_twins((*self._config.question.participants, *seated))
 
     async def _decide_in_time(self) -> None:
-        """Run `_decide` with a deadline for its LLM calls, and abort it if the room is cancelled, closed or edited.
+        """Hold one round of the debate or poll, with a deadline for its LLM calls, and store the result.
 
-        LLM calls can take minutes, and the organiser should not have to wait for them. A room without
-        `is_llm_available` has neither the deadline nor the abort.
+        The round is aborted if the room is cancelled, closed or edited meanwhile, since LLM calls can take minutes. A
+        room that was given no `is_llm_available` callback has neither the deadline nor the abort.
 
         Raises:
             RoundSuperseded: The round was aborted, or new input calls for another.
@@ -227,7 +229,10 @@ class Room:
         lists = history.get_config(history.current).question.lists
 
         def is_stopped() -> bool:
-            """Return whether the room was cancelled, had its options edited, or began or ceased closing since."""
+            """Return whether the round must be aborted, because of a change to the room since the round began.
+
+            Such a change is a cancellation, an edit of the options, or a closing that was started or called off.
+            """
             is_edited = history.get_config().question.lists != lists
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
@@ -235,7 +240,9 @@ class Room:
             await self._journal.run_unless(self._decide(), is_stopped)
 
     async def _decide(self) -> None:
-        """Hold this round's debate or poll, and store its result, which may close the room.
+        """Hold one round of the room's debate or poll (ask the twins, then count), and store the result.
+
+        Storing the result may close the room.
 
         Raises:
             RoundSuperseded: New input has made the round obsolete, so the caller must start another.

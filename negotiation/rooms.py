@@ -54,8 +54,8 @@ class SubmissionReceipt:
     """The result of `Rooms.submit`: what was stored for a command, such as a vote or a comment.
 
     Attributes:
-        submission: The validated input that the command was turned into. For `TakeSeat`, it is the vote or agreement
-            that came with it, if the room accepted one.
+        submission: The validated input that the command was turned into. For a command to join the room (`TakeSeat`),
+            this is the accompanying vote or agreement, if the room accepted one.
         id: The ID of the stored event. A retry gets the same ID. None if no event was needed.
         at: The time of that event.
     """
@@ -66,20 +66,21 @@ class SubmissionReceipt:
 
 
 async def _start_nothing(room: str) -> None:
-    """Do nothing. This is the default `start` of `Rooms`, for callers that leave running the room to other code."""
+    """Do nothing. `Rooms` calls this after storing input, unless it was given a `start` callback to run the room."""
 
 
 class Rooms:
     """Opens rooms (group decisions), stores people's input to them, and reads their state.
 
-    It checks whether a room accepts an input in its current state. Checking who may send it is the caller's job.
+    This class checks whether a room accepts an input in its current state. Checking who may send it is the caller's
+    job.
 
     Args:
         journal: The event log that holds the rooms.
         start: Called with a room's ID after new input is stored, to have `Room.run` process it. A server passes
             `start_room` from `serving/workers/hosts.py`. By default, nothing is started.
-        learner: Builds the events from which twins learn of their people's votes and answers. They are stored in the
-            same transaction as that input. See `ChoiceLearner` in `actors/advising/learning.py`.
+        learner: Builds the events from which twins learn of their people's votes and answers. These events are stored
+            in the same transaction as the vote or answer. See `ChoiceLearner` in `actors/advising/learning.py`.
     """
 
     def __init__(
@@ -111,7 +112,8 @@ class Rooms:
             guests: For each participant who is not a member of the project, the ID of their invitation link.
             plan: The first proposal, if a planner (an outside program) writes it instead of the mediator. It is
                 required if `config.is_plan`.
-            commit: Stores the room's events in one transaction with the caller's own writes.
+            commit: Appends the room's events in place of this method, so that the caller can add its own writes to the
+                transaction.
         """
         events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
         if plan:
@@ -121,13 +123,13 @@ class Rooms:
         return stored[0].narrow(RoomOpened).event.config
 
     async def challenge(self, config: RoomConfig, objection: Object) -> None:
-        """Contest an adopted decision, for a member who did not answer in person when it was made. Safe to retry.
+        """Contest an adopted decision on behalf of a member who did not personally answer when it was made.
 
-        This opens a new room, whose first proposal is to keep the decision, and submits the member's `objection` to
-        that proposal. If the room already exists, only the objection is added.
+        This opens a new room from `config`, whose first proposal is to keep the decision, and submits the member's
+        `objection` to that proposal. If the room already exists, only the objection is added, so a retry is safe.
 
         Raises:
-            RequestError: The decision can no longer be challenged, or the room refuses the objection (409, 422).
+            RequestError: The decision can no longer be challenged, or the room refuses the objection (HTTP 409 or 422).
         """
 
         async def open_room() -> None:
@@ -141,38 +143,41 @@ class Rooms:
     ) -> SubmissionReceipt:
         """Validate and store one input to a room, such as a vote or a comment, and have the room process it.
 
-        It returns without waiting for the new result, and is safe to retry.
+        The call returns without waiting for the room's new result, and is safe to retry.
 
         Args:
             room: The room's ID.
-            command: A command from `negotiation/commands.py` or `negotiation/debate/commands.py`, or a ready
-                `Submission`. An `ActionRecorded` only notes what was done about the decision.
+            command: A command from `negotiation/commands.py` or `negotiation/debate/commands.py`, or an already
+                validated `Submission`. A `TakeSeat` adds a participant. An `ActionRecorded` only notes what was done to
+                carry out the decision.
             key: An idempotency key, for input that the server generates. Such input is exempt from the limit on
-                submissions per person. Without a key, a command equal to its person's last one counts as a retry.
+                submissions per person. Without a key, a command equal to the same person's previous command counts as a
+                retry, and is not stored again.
 
         Raises:
             ApprovalNeeded: The person can join only after the organiser approves.
             RequestError: The room is missing (404), it does not accept the command in its current state (409), or the
-                command does not fit its options (422).
+                command does not fit the room's options (422).
         """
         if isinstance(command, ActionRecorded):
-            return await self._follow_up(room, command)
+            return await self._record_action(room, command)
         if isinstance(command, TakeSeat):
             return await _retry_after_closing(partial(self._seat, room, command))
-        return await _retry_after_closing(partial(self._admit, room, command, key))
+        return await _retry_after_closing(partial(self._store_command, room, command, key))
 
     async def submit_to_all(
         self, rooms: Sequence[str], submission: Submission, commit: Commit | None = None
     ) -> list[StoredEvent]:
         """Store one submission, such as "the project's context has changed", in several rooms in one transaction.
 
-        Missing and unreadable rooms are skipped, and each room that got an event is started.
+        Missing and unreadable rooms are skipped, and each room that got an event is told to process it.
 
         Args:
-            commit: Stores the events in one transaction with the caller's own writes.
+            commit: Appends the events in place of this method, so that the caller can add its own writes to the
+                transaction.
 
         Returns:
-            The stored events, as `commit` returns them.
+            The stored events.
         """
         key = new_transaction()
 
@@ -191,10 +196,10 @@ class Rooms:
         return stored
 
     async def withdraw(self, withdrawals: Mapping[str, Withdrawal], cause: NewEvent, fence: Fence | None) -> None:
-        """Hide in several rooms what a twin said there from information that its person has since taken back.
+        """Hide a twin's messages in several rooms, because its person has taken back the information that they rest on.
 
         Args:
-            withdrawals: What to hide, by room ID. Deleted rooms are skipped.
+            withdrawals: By room ID, the profile entries and posts that were taken back. Deleted rooms are skipped.
             cause: The event that records the withdrawal in the twin's own stream. It is stored in the same transaction,
                 so the twin and the rooms cannot disagree after a crash.
             fence: Proof that the calling process still holds the twin's lease, its sole right to write.
@@ -213,7 +218,7 @@ class Rooms:
 
         Args:
             reader: Who is looking. By default, a member of the project who does not take part in the room.
-            with_past: Also load the details of earlier results that later ones have replaced.
+            with_past: Also load the full details of the room's earlier results, and not only of the latest.
 
         Raises:
             RequestError: There is no such room (404).
@@ -221,14 +226,18 @@ class Rooms:
         return RoomView(await self._read(room, with_past=with_past), reader)
 
     async def find(self, room: str, reader: Reader | None = None, *, with_past: bool = False) -> RoomView | None:
-        """Return a room's state as `view` does, or None if the room is missing or has an invalid event."""
+        """Return a room's current state as `reader` may see it, or None if the room is missing or cannot be parsed.
+
+        Apart from returning None instead of raising, this is the same as `view`.
+        """
         events = await self._read_if_valid(room, with_past=with_past)
         return RoomView(events, reader) if events else None
 
-    async def _admit(self, room: str, command: Command, key: str | None) -> SubmissionReceipt:
-        """Make one attempt to validate a command against the room's current state, store it, and start the room.
+    async def _store_command(self, room: str, command: Command, key: str | None) -> SubmissionReceipt:
+        """Make one attempt to validate a command, such as a vote, store it, and have the room process it.
 
-        A retry of the person's last command stores nothing, and gets the original receipt.
+        A retry stores nothing new. It is recognised by the idempotency `key` or, without one, by being equal to the
+        same person's previous command.
 
         Raises:
             ClosingConflict: The room closed between the read and the write, so the caller must try again.
@@ -251,7 +260,7 @@ class Rooms:
         if not events:
             return SubmissionReceipt(submission)
 
-        learned = await self._learn(history, given)
+        learned = await self._build_lesson_events(history, given)
         released = await self._build_departure_events(history, submission, events[-1])
         # The twin learns the vote after its posted reason. The order keeps it from overruling a limit stated there.
         ordered = [*events, *posted, *learned, *released]
@@ -262,9 +271,9 @@ class Rooms:
     async def _seat(self, room: str, command: TakeSeat) -> SubmissionReceipt:
         """Add a person to a room's participants, and store any vote or agreement of theirs in the same transaction.
 
-        If the room refuses the vote, as when voting has ended, they still join, and only their twin learns of the vote.
-        If it refuses the agreement, the error is raised and nothing is stored, so that they can first read the current
-        proposal.
+        If the room refuses the vote, as when voting has ended, the person still joins. The vote is then not counted,
+        but their twin learns from it. If the room refuses the agreement, a `RequestError` is raised and the person does
+        not join, so that they can first read the current proposal.
         """
         events = await self._read(room)
         history = RoomHistory(events)
@@ -283,33 +292,36 @@ class Rooms:
                 if isinstance(given.submission, Agreed):
                     raise
             related += posted
-            related += await self._learn(history, given)
+            related += await self._build_lesson_events(history, given)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
-            """Return the events to append, given who has joined by now. It runs under the room's lock."""
+            """Return the events that add the person to the room, followed by those of any vote or agreement.
+
+            This runs under the room's lock. `latest` are the room's events that say who takes part by now.
+            """
             return [*build_seat_events(history, latest, command.join, command.approval, self._clock), *related]
 
         await self._journal.append_locked(room_address(room), SEATING_EVENTS, decide, new_transaction())
         await self._start(room)
         return receipt
 
-    async def _follow_up(self, room: str, event: ActionRecorded) -> SubmissionReceipt:
-        """Store a note on what was done about a closed room's decision. Nothing is counted again."""
+    async def _record_action(self, room: str, event: ActionRecorded) -> SubmissionReceipt:
+        """Store a record of what was done to carry out a closed room's decision. The room's result does not change."""
         new = build_follow_up(await self._read(room), event, self._clock)
         [stored] = await self._append([new])
         return _build_receipt(stored)
 
     def _build_posted_reason(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
-        """Build the events that post the reason for a vote as a comment. Empty unless the voter asked for that."""
+        """Build the events that post the reason for a vote (`given`) as a comment, if the voter asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
 
     async def _build_departure_events(
         self, history: RoomHistory, submission: Submission, event: NewEvent
     ) -> list[NewEvent]:
-        """Build the events that free a person who leaves a closed room from the meetings and tasks that it adopted.
+        """Build the events that free a person who leaves a closed room from the meetings and tasks of its decision.
 
         Empty unless `submission` says that somebody left or was removed, and the room is closed. `event` is the event
-        of that submission.
+        that stores `submission`.
         """
         if not (isinstance(submission, Left | Removed) and history.status == "closed"):
             return []
@@ -318,10 +330,11 @@ class Rooms:
         departure = MemberLeft(member=submission.person, room=question.room)
         return ledger.build_events(departure, f"left:{event.id}", self._clock.now())
 
-    async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
-        """Build the events that teach a person's twin about their vote, agreement, objection or answer.
+    async def _build_lesson_events(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
+        """Build the events that tell a person's twin of their input to a room (`given`), such as a vote.
 
-        Empty if there is no `learner`, or nothing to learn. No twin and no LLM is called.
+        The twin learns the person's preferences from these events. The list is empty if `Rooms` has no `learner`, or
+        the input teaches nothing. No twin and no LLM is called.
         """
         if isinstance(given.submission, Agreed | Objected | GuessAnswered):
             lesson = check_prediction(history, given.submission)
@@ -336,7 +349,7 @@ class Rooms:
     async def _read(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:
         """Return a room's events, oldest first, or raise RequestError (404) if there is no such room.
 
-        Results that later ones have replaced come with all their details only if `with_past` is set.
+        A room stores a new result after every count. Unless `with_past` is set, earlier results may lack some details.
         """
         address = room_address(room)
         if with_past:
@@ -350,7 +363,8 @@ class Rooms:
     async def _read_if_valid(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:
         """Return a room's events, or an empty list if the room is missing or one of its events cannot be parsed.
 
-        It is for work on many rooms, which one broken room must not stop.
+        Use this when working through many rooms, so that one broken room does not stop the rest. Unless `with_past` is
+        set, results before the room's latest may lack some details.
         """
         try:
             return await self._read(room, with_past=with_past)
@@ -362,11 +376,11 @@ class Rooms:
 
 
 async def _retry_after_closing[T](attempt: Callable[[], Awaitable[T]]) -> T:
-    """Call `attempt` again and again until its write does not collide with a room's closing or a change of the plan.
+    """Call `attempt`, which reads and then writes to rooms, until its write meets no conflict, and return its result.
 
     This is optimistic concurrency: the journal refuses the write if the room closed, or the project's decisions
-    changed, after `attempt` read them. So `attempt` must read them anew each time, since a closed room may refuse what
-    an open one accepted.
+    changed, after `attempt` read the state. So `attempt` must read the state anew each time, since a closed room may
+    refuse what an open one accepted.
     """
     while True:
         with suppress(ClosingConflict, PlanConflict):

@@ -46,7 +46,7 @@ class Meeting(Value):
     Attributes:
         repeats: An RFC 5545 recurrence rule, such as `FREQ=WEEKLY;BYDAY=TU`, or "" for a single meeting. With a rule,
             `start` and `end` are those of the first occurrence.
-        skips: The dates, in the room's time zone, on which an occurrence is cancelled.
+        skips: The dates, in the time zone of the room that decides on the meeting, on which an occurrence is cancelled.
         people: The IDs of the people who must attend. Empty means everybody.
     """
 
@@ -74,8 +74,8 @@ class Meeting(Value):
 
         Args:
             zone: The time zone of the room that decides on the meeting.
-            after: Leave out the occurrences of a series that have ended by then. A single meeting ignores this. An
-                endless series is listed for a year.
+            after: For a series, leave out the occurrences that have ended by this time. An endless series is listed for
+                one year from this time, or from its start if that is later. A single meeting is listed regardless.
         """
         series = self.find_series(zone)
         times = list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
@@ -98,8 +98,8 @@ class Meeting(Value):
         Args:
             zone: The time zone of the room that decides on the meeting.
             viewer: The reader's time zone, by default `zone`. A single meeting and the first occurrence of a series are
-                converted to it. All-day dates and the recurrence rule are not, since "every Tuesday" may be a Wednesday
-                elsewhere.
+                converted to it. All-day dates and the recurrence rule stay in `zone`, since "every Tuesday" may be a
+                Wednesday elsewhere.
         """
         viewer = viewer or zone
         is_whole_days = self.is_whole_days(zone)
@@ -135,13 +135,14 @@ class Task(Value):
     """A piece of work that one person is to do, once or repeatedly.
 
     Attributes:
-        owner: The ID of the person who does it. None if it is unassigned, as in a poll that shares out tasks: each twin
-            then rates doing it, and a solver chooses the owner.
+        owner: The ID of the person who does the task. None if it is unassigned, as in a poll that shares out tasks,
+            where a solver chooses the owner from the twins' ratings.
         hours: How long the work takes, if that is stated.
-        days: The range of dates within which it must be done. It is due on the last.
+        days: The range of dates within which the task must be done. The last of these is its due date.
         after: The labels of the tasks that must be finished before it starts.
         not_same_person: The labels of the tasks that must have a different owner.
-        repeats: An RFC 5545 recurrence rule for its further due dates, counted from the last of its `days`.
+        repeats: An RFC 5545 recurrence rule that gives further due dates, starting from the first due date. Empty for a
+            task that is done once.
     """
 
     label: Phrase
@@ -161,10 +162,10 @@ class Task(Value):
         return next(iter(self._list_dues(after)), None)
 
     def list_turns(self) -> list[Period]:
-        """Return the range of dates for each repetition of the task, starting with `days`. Empty without `days`.
+        """Return the range of dates in which each repetition of the task must be done. Empty if it has no `days`.
 
-        Each range begins on the day after the previous due date. A weekly task for 1-3 March gives 1-3 March, 4-10
-        March, 11-17 March and so on, for a year if the rule has no end.
+        The first range is `days`, and each later one begins on the day after the previous due date. A weekly task for
+        1-3 March gives 1-3 March, 4-10 March, 11-17 March and so on, for a year if the rule has no end.
         """
         if self.days is None:
             return []
@@ -189,7 +190,7 @@ type OptionFact = Meeting | Expense | Dish | Task
 
 
 class Facts(Value):
-    """The typed parts of an option, which code can check: its times, costs, dishes and tasks.
+    """The structured parts of an option, which code can compare with people's limits: meetings, costs, dishes, tasks.
 
     Anything else that the option's text says is judged by each twin's LLM.
     """
@@ -200,11 +201,14 @@ class Facts(Value):
     tasks: tuple[Task, ...] = ()
 
     def list_all(self) -> list[OptionFact]:
-        """Return the facts of every kind, in the order of the fields. Verdicts and plans number them in this order."""
+        """Return all facts in one list: first the meetings, then the costs, the dishes and the tasks.
+
+        Other code refers to a fact by its position in this list, so the order must not change.
+        """
         return [fact for _, facts in self for fact in facts]
 
     def select(self, person: str) -> "Facts":
-        """Return the facts without the meetings, costs and tasks that are only for other people.
+        """Return a copy without the meetings, costs and tasks that concern only people other than `person`.
 
         A task without an owner stays, because it may fall to this person.
         """
@@ -215,11 +219,11 @@ class Facts(Value):
         )
 
     def list_recurring_costs(self) -> list[Expense]:
-        """Return the costs that come again every week, month or year. A price by the night or the day is a rate."""
+        """Return the costs that are charged per week, month or year. A price per night or per day is not included."""
         return [cost for cost in self.costs if cost.price.per in ("week", "month", "year")]
 
     def list_texts(self) -> list[str]:
-        """Return each fact's free text, with which its line in `describe` begins: "Flight", or "Satay (with soy)"."""
+        """Return each fact's label, in the order of `list_all`. A dish's has its contents added: "Satay (with soy)"."""
         return [_describe_dish(fact) if isinstance(fact, Dish) else fact.label for fact in self.list_all()]
 
     def split(self) -> list["Facts"]:
@@ -227,7 +231,7 @@ class Facts(Value):
         return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]
 
     def release_tasks(self, present: Collection[str]) -> "Facts":
-        """Return a copy for display, in which a task has no owner if that person is not among the `present` ones."""
+        """Return a copy in which each task is unassigned if its owner is not among the `present` person IDs."""
         return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
 
     def describe(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
@@ -242,21 +246,21 @@ class Facts(Value):
 
 
 class Option(Value):
-    """A possible answer to a question: a text with structured facts. Build one with `make_option`.
+    """A possible answer to a group's question: a text with structured facts. Build one with `make_option`.
 
-    A *resolution* is the option that a debate decides on. Once adopted, it is added to the project's *plan*, the list
-    of what the group has decided, with one line for each point (a list item, table row or line of a paragraph) of its
-    `details`.
+    A *resolution* is the option that a debate decides on. Its *points* are the list items, table rows and paragraph
+    lines of its `details`. Once the resolution is adopted, each point becomes a line of the project's *plan*, the list
+    of the group's decisions that are in force.
 
     Attributes:
         id: A hash of `text`, `facts` and `ends`. An edited option is thus a new one, and no vote carries over to it.
             Only the erasure of personal data changes an option and keeps its ID.
         text: A first line, the `label`, such as "Pizza". Any further lines are Markdown.
-        ends: In a resolution, the IDs of the plan's lines that adopting it cancels or replaces.
-        stated_in: In a resolution, for each fact in the order of `Facts.split`, the number (from 1) of the point that
-            states it, or 0 if none does. The plan shows such a fact and its point as one line.
-        for_occasion: In a resolution, the numbers of the points that expire once its meetings or its meal are over,
-            such as "Bring a towel".
+        ends: In a resolution, the IDs of the plan's lines that the resolution cancels or replaces.
+        stated_in: In a resolution, one number for each fact of `Facts.list_all`: that of the point (from 1) which
+            states the fact, or 0 if no point does. The plan shows such a fact and its point as one line.
+        for_occasion: In a resolution, the numbers of the points that expire once the resolution's meetings or meal are
+            over, such as "Bring a towel".
         keeps_plan: True for the option "Keep it as it is", which code adds. Adopting it changes nothing.
     """
 
@@ -287,15 +291,15 @@ class Option(Value):
     def list_lines(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
         """Return the non-blank lines of the option's text, followed by one line that describes each fact.
 
-        A twin's verdict refers to these lines by number, from 1. Times are worded as in `Meeting.describe_time`.
+        A twin's verdict refers to these lines by number, from 1. The arguments are those of `Facts.describe`.
         """
         return [*split_lines(self.text), *self.facts.describe(get_name, zone, viewer)]
 
     def has_begun(self, now: datetime, zone: ZoneInfo) -> bool:
-        """Return whether it is too late to choose this option, because one of its meetings has no time left.
+        """Return whether it is too late, at `now`, to choose this option, because one of its meetings has begun.
 
-        A meeting at 18:00 is too late from 18:00 on, an all-day meeting only when its last day is over, and a series
-        when no occurrence remains. An option without meetings is never too late.
+        A meeting at 18:00 is too late from 18:00 on. A meeting of a whole day or longer is too late only when it has
+        ended, and a series only when its last occurrence is too late. An option without meetings gives False.
         """
         for meeting in self.facts.meetings:
             times = meeting.list_times(zone, now)
@@ -309,7 +313,9 @@ def make_option(text: str, facts: Facts | None = None, ends: Collection[str] = (
     """Build an option whose ID is a hash of its content, so that equal options have equal IDs.
 
     Args:
-        ends: The IDs of the earlier decisions' lines, in the project's plan, that adopting the option would cancel.
+        text: The option's label, such as "Pizza", and any further lines of Markdown.
+        facts: Its meetings, costs, dishes and tasks. By default, it has none.
+        ends: The IDs of the earlier decisions (lines of the project's plan) that adopting the option would cancel.
     """
     text = text.strip()
     facts = facts or Facts()
@@ -319,16 +325,16 @@ def make_option(text: str, facts: Facts | None = None, ends: Collection[str] = (
 
 
 def join_facts(parts: Sequence[Facts]) -> Facts:
-    """Merge the facts of several options, of every kind. A meeting that several of them share is kept once."""
+    """Merge several `Facts` into one. Identical meetings are kept once, while other identical facts are all kept."""
     joined = {kind: [fact for facts in parts for fact in getattr(facts, kind)] for kind in Facts.model_fields}
     joined["meetings"] = list(dict.fromkeys(joined["meetings"]))
     return Facts.model_validate(joined)
 
 
 def join_options(options: Sequence[Option]) -> Option:
-    """Merge the winners of a poll's lists into one option, such as "Friday · Pizza", that has all their facts.
+    """Merge options, such as a poll's winning day and dish, into one option ("Friday · Pizza") with all their facts.
 
-    Only the labels of their texts are kept. A single option is returned unchanged.
+    The new text has only the first line of each option's text. A single option is returned unchanged.
     """
     if len(options) == 1:
         return options[0]
@@ -348,11 +354,11 @@ class OptionList(Value):
     A poll decides each list on its own.
 
     Attributes:
-        options: May be empty. Code then fills a list of `times` with days, and twins fill a `choice` with what their
-            people like.
+        options: May be empty at first. If `kind` is "times", code then adds days. If it is "choice", twins add what
+            their people like.
         picks: How many options win, such as 3 for "the three best dishes".
         takes_ideas: Twins and people may add options to the listed ones.
-        is_lasting: The winner, such as a rule or a name, still holds after the meetings decided with it are over.
+        is_lasting: The winning option, such as a rule or a name, stays in force after the poll's meetings are over.
         no_change: The label of the option that leaves things as they are, if the LLM that read the question found one.
     """
 
@@ -373,7 +379,7 @@ class OptionList(Value):
     def is_motion(self) -> bool:
         """Whether the list is a yes/no question, with exactly the options "Yes" and "No", in that order.
 
-        "Yes" carries the facts of what is proposed, and "No" has none.
+        The option "Yes" carries the facts, such as times and costs, of what is proposed. "No" has no facts.
         """
         return [option.bare_label for option in self.options] == ["yes", "no"]
 
@@ -406,5 +412,5 @@ def _describe_dish(dish: Dish) -> str:
 
 
 def _name_people(people: tuple[str, ...], get_name: GetName) -> str:
-    """Return a suffix such as ", for Ana, Ben", or "" if `people` is empty, which means everybody."""
+    """Return the names for these person IDs as a suffix such as ", for Ana, Ben", or "" if there are no IDs."""
     return f", for {', '.join(map(get_name, people))}" if people else ""

@@ -43,8 +43,8 @@ class Journal(Protocol):
     """The append-only event log, from which all other state can be rebuilt.
 
     Each twin, room and project has its own *stream* of events, with an address such as "twin/ana". An event's *version*
-    is its position in that stream, from 1. Its *key* is unique in the stream, which makes retries harmless. All methods
-    raise `SyncError` if the store fails.
+    is its position in that stream, from 1. An event also has an idempotency *key*, chosen by its writer and unique in
+    the stream, so a retried write adds no duplicate. All methods raise `SyncError` if the store fails.
 
     Implemented by `PostgresJournal` in `memory/journal/events.py`.
     """
@@ -54,13 +54,16 @@ class Journal(Protocol):
     ) -> list[StoredEvent]:
         """Write events to one or several streams in one transaction, and queue them for the background workers.
 
+        Each event names its stream, and has an idempotency key. An event whose key is already in its stream is skipped,
+        and the other events of the call are still written.
+
         Args:
-            transaction_id: Stored with each event, to trace it to the request that caused it.
-            fence: Proof that the writer holds the lease on a twin or room. See `Leases`.
+            transaction_id: A correlation ID, stored with each event to trace it to the request that caused it.
+            fence: Proof that the writer holds the lease on (the sole right to run) a twin or room. With None, no lease
+                is checked.
 
         Returns:
-            The stored event for each given one. If its stream already has an event with that key, nothing is written,
-            and the existing event is returned.
+            One stored event for each of `events`, in order. For a skipped event, this is the one stored earlier.
 
         Raises:
             Fenced: Another process has taken over the lease that `fence` names.
@@ -74,14 +77,14 @@ class Journal(Protocol):
         """
 
     async def read_room(self, stream: str) -> list[StoredEvent]:
-        """Return the events needed to rebuild a room's current state, oldest first.
+        """Return the events of a room's stream, such as "room/lunch", oldest first, to rebuild its current state.
 
-        This is cheaper than `read`: results that a later count has replaced may come without their summary and some of
-        their questions to people.
+        A room stores a new result after every count. To load less than `read` does, this may omit details of the
+        results before the latest: their summaries, and some of the questions that they put to people.
         """
 
     async def read_ledger(self, project: str) -> Ledger:
-        """Return the history of a project's plan: the decisions that its rooms adopted, and later changes to them.
+        """Return a project's ledger: the history of the decisions that its rooms adopted, and of later changes to them.
 
         An unknown project has an empty ledger.
         """
@@ -112,42 +115,49 @@ class LockingJournal(Journal, Protocol):
     ) -> list[StoredEvent]:
         """Lock a stream, pass its events of these `kinds` to `decide`, and append the events that `decide` returns.
 
-        `decide` must have no side effects. Returns the stored events, as `append` does.
+        No other writer can append to the stream in between. `decide` must have no side effects. Returns the appended
+        events as stored.
         """
 
 
 class Leases(Protocol):
     """Ensures that only one process at a time runs each twin or room.
 
-    Claiming a lease raises its *epoch*, a counter. The owner passes the address and epoch, as a `Fence`, with every
-    write. Methods that take a fence raise `Fenced` if another process has claimed the lease since.
+    A *lease* is that sole right, and each claim of a lease increments its *epoch*, a counter. With every write, the
+    owner passes a `Fence`: the address of the twin or room, and the epoch of the owner's claim. Methods that take a
+    fence raise `Fenced` if another process has claimed the lease since.
 
     Implemented by `PostgresLeases` in `memory/journal/leases.py`.
     """
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Take the lease on a twin or room, so that the process that held it can no longer write.
+        """Take the lease on (the sole right to run) a twin or room, so that its previous owner can no longer write.
 
         Args:
             address: The address of a twin or room, such as "twin/ana".
             owner: Identifies the process that takes the lease.
 
         Returns:
-            The lease's new epoch (the number of this claim, for a `Fence`), and the position in the event stream up to
-            which earlier owners have done their work.
+            The lease's new epoch (the number of this claim, for a `Fence`), and the position in the twin's or room's
+            event stream up to which earlier owners have processed it.
         """
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """Record that the lease's owner has processed its event stream up to the position `after`.
+        """Record that a lease's owner has processed its event stream from the position `before` up to `after`.
 
-        This is a compare-and-swap: it raises `Fenced` if the stored position is neither `before` nor `after`.
+        Repeating the call is harmless.
+
+        Raises:
+            Fenced: The stored position is neither `before` nor `after`, or another process has taken over the lease.
         """
 
     async def beat(self, fence: Fence) -> None:
         """Record that the lease's owner is still alive. A room without recent heartbeats is restarted elsewhere."""
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Have the leased room woken after a delay, even if the lease is released, and return the seconds left.
+        """Schedule a wake-up of the room that `fence` names, and return the seconds until then.
+
+        The room is run again at that time, even if the caller has released its lease meanwhile.
 
         Args:
             fence: The token of the caller's lease.
@@ -169,9 +179,10 @@ class Snapshots(Protocol):
     """
 
     async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
-        """Return a stream's saved state as JSON with the events that it refers to, or None if there is no snapshot.
+        """Return a twin's saved state as JSON, with the events listed when it was saved. None if there is no snapshot.
 
-        The events are read from the journal anew, oldest first, so they reflect any erasure since the save.
+        The events are read from the journal anew, oldest first, so text that was erased after the save does not come
+        back.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".
@@ -179,7 +190,7 @@ class Snapshots(Protocol):
         """
 
     async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:
-        """Replace the snapshot of the stream that `fence` names. Do nothing if the caller has lost that lease.
+        """Replace the saved state of the twin that `fence` names. Do nothing if the caller has lost that twin's lease.
 
         Args:
             schema: The ID of the state's format, such as "profile-2".
@@ -216,11 +227,12 @@ class NewMemory(Value):
     """A piece of text to add to one person's `MemoryStore`, where their twin can find it by meaning.
 
     Attributes:
-        journal_id: The ID of the event that the text comes from. A long text has several memories, which
-            `extra["part"]` numbers.
+        journal_id: The ID of the event that the text comes from. A long text is split into several memories, numbered
+            in `extra["part"]`.
         whose: Who wrote the text: the person, somebody else, an unknown author, or Parley itself.
         speaker: The author if that is somebody else, or who supplied the text if the author is unknown.
-        expiration_date: The last day on which searches return it, as an ISO date. Only unimportant chat has one.
+        expiration_date: The last day on which searches return the memory, as an ISO date. Only unimportant chat
+            messages expire.
         embedded_text: The text to compute the vector from, if that is not `text`.
     """
 
@@ -247,7 +259,7 @@ class NewMemory(Value):
         return datetime.fromisoformat(self.expiration_date).replace(tzinfo=UTC) + timedelta(days=1)
 
     def derive_id(self, person: str) -> str:
-        """Return the memory's ID, a hash of its owner, source event and part number, so that a retry gets the same."""
+        """Return the memory's ID, a hash of its owner, source event and part number, so that a retry gets that ID."""
         return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
@@ -285,8 +297,8 @@ class MemoryStore(Protocol):
         Unlike `search`, this loads no texts, and may include expired memories.
 
         Args:
-            entries: If true, search only the person's profile: its entries, their past choices and their values. If
-                false, search only the other memories, such as messages and documents.
+            entries: If true, search only the person's profile entries, past choices and personal values. If false,
+                search only the other memories, such as messages and documents.
         """
 
     async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, list[bytes]] | None:
@@ -324,9 +336,11 @@ class FactGraph(Protocol):
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         """Store facts (edges with a period of validity) in the graph. Storing one again changes nothing.
 
-        Facts with the same source, relation and `slot` form a timeline: each ends when the next begins, whichever was
-        stored first. So a new vote ends the earlier one. A person's statements are exempt, because their profile
-        decides when those end: see `set_linked_ends`.
+        Facts with the same source node, relation and `slot` (a key for what they are about) form a timeline, in which
+        each fact ends when the next begins, regardless of the order of storing. So a person's new vote ends their
+        earlier vote.
+
+        Facts that record a person's statements, such as "I am vegan", form no timeline. `set_linked_ends` ends those.
         """
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
@@ -350,30 +364,32 @@ class FactGraph(Protocol):
         """
 
     async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
-        """Set the end dates of a person's statements in the graph, as worked out from their later statements.
+        """Set the times at which a person's statements in the graph ceased to hold because of their later statements.
 
-        For example, "I am vegan" ends on the day of "I eat fish now". Each call replaces the previous one: a statement
-        that is not in `ends` holds until the end that it states itself, if any.
+        For example, "I am vegan" ends on the day of "I eat fish now". Each call replaces the ends set by the previous
+        call. A statement that is not in `ends` keeps only an end of its own, as in "vegan until May".
 
         Args:
             group: The graph partition of a person, such as "person-ana".
-            source: The node from which the facts start.
-            ends: The latest time until which each statement's facts hold, by its journal ID.
+            source: The node from which the statements' facts (edges) start.
+            ends: By a statement's journal ID, the time at which its facts end at the latest.
         """
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
-        """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
+        """Run a read-only Cypher query with the parameters `params`, and return its rows.
 
         Args:
-            group: The graph partition of a person or project, such as "person-ana".
+            group: The graph partition of a person or project, such as "person-ana". The query gets it as `$group`, and
+                must filter by it.
         """
 
     async def list_facts(self, group: str, at: datetime, *, slot: tuple[Entity, str, str] | None = None) -> list[Fact]:
-        """List the facts that hold at a time (`valid_at <= at < invalid_at`), ordered by `valid_at`, then ID.
+        """List the facts (edges) that hold at a time (`valid_at <= at < invalid_at`), ordered by `valid_at`, then ID.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
-            slot: Return only the facts with this source node, relation and `Fact.slot`.
+            slot: If given, a source node, a relation and a `Fact.slot` (the key for what a fact is about). Only facts
+                that match all three are listed.
         """
 
     async def search(
@@ -396,7 +412,7 @@ class FactGraph(Protocol):
             at: The time at which facts must be valid.
             grace_days: Also return facts that ended within this many days before `at`.
             limit: The maximum number of facts.
-            relations: Search the facts with these relations, instead of statements and votes.
+            relations: The types of edge to search. If empty, those of statements and votes are searched.
         """
 
     async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
@@ -406,7 +422,7 @@ class FactGraph(Protocol):
         """Delete a person's or project's whole graph partition, and return how many facts it had."""
 
     async def reconnect(self) -> None:
-        """Drop the client's cached state about the database. Call it after replacing that with an empty one."""
+        """Drop the client's cached state about the graph database. Call this once the database has been replaced."""
 
     async def compact(self) -> bool:
         """Rewrite the database's files so that no deleted data stays on disk. Return False if that is not possible."""
@@ -415,8 +431,8 @@ class FactGraph(Protocol):
 class Tool(Value):
     """The base class of the tools that an LLM can call in a twin's chat. A subclass's fields are the arguments.
 
-    The LLM reads each subclass's docstring and field descriptions, so those are part of the prompt. The tools are in
-    `actors/chatting/workspace.py`.
+    The LLM reads each subclass's docstring and field descriptions, so those are part of the prompt. The subclasses are
+    in `actors/chatting/workspace.py`.
     """
 
     @classmethod
@@ -470,10 +486,10 @@ class Observer(Protocol):
         """
 
     async def restore_linked_ends(self) -> None:
-        """Write the end dates of the person's outdated statements to the knowledge graph again.
+        """Write to the knowledge graph again when each of the person's outdated statements ceased to hold.
 
-        Call it after the graph's facts were restored from their events, which do not say when a later statement ended
-        them. See `FactGraph.set_linked_ends`.
+        Call this after rebuilding the graph from the journal. The event for "I am vegan" does not record that a later
+        "I eat fish now" ended it, so the rebuilt graph would show both as true.
         """
 
 
@@ -504,37 +520,38 @@ class Participant(Protocol):
         """The ID of the person whom this twin represents."""
 
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
-        """Return the twin's opening statement on the question, and its confidential note for the mediator.
+        """Return the twin's opening statement on a room's question, and its confidential note for the mediator.
 
-        The twin sees no messages of other participants here, so nobody can steer what it discloses. In a poll there is
-        no note: code assembles the statement, and adds what the person likes to lists that take new options.
+        The twin sees no messages of other participants here, so nobody can steer what it discloses. If `mode` is
+        "poll", there is no note, and the statement may propose things that the person likes as new options.
         """
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
-        """Return the twin's reply, if it has one, to one of the other participants' `question.messages`.
+        """Return the twin's reply, if any, to another participant's message in a debate (`question.messages`).
 
-        The result also has any profile entries that those messages made relevant, which join the twin's confidential
-        note for the mediator.
+        If the messages have made further profile entries relevant, the result lists those too, to be added to the
+        twin's confidential note for the mediator.
         """
 
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Return the twin's verdict (rating and vetoes) on each option of the draft.
+        """Return the twin's verdict (rating and vetoes) on each option in `draft`: a poll's options, or a proposal.
 
-        If `draft.may_strike`, the response also names the lines that misstate or expose the twin's person.
+        If `draft.may_strike`, the response also names the draft's lines that misstate or expose the twin's person.
         """
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
-        """Return the twin's public objection to a proposal, or None if it has nothing that it may say.
+        """Return the twin's public objection to a proposal, or None if it has no argument that the group may hear.
 
-        The objection is written only from those profile entries in `entry_ids` that the group may hear.
+        `entry_ids` are the profile entries that speak against the proposal. The twin uses only these, and skips any
+        that the group may not hear.
         """
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         """Return the times in `period` at which the person is certainly busy, without saying why.
 
-        The days of `period` are those of the room's time zone.
+        `period` is a range of dates in the time zone of the room that asks `question`.
         """
 
     async def digest_limits(self) -> str:

@@ -85,7 +85,7 @@ def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
 def build_answer_event(message: StoredEvent[MessageSent], answer: Answer, now: datetime) -> NewEvent[MessageAnswered]:
     """Build the journal event that stores the twin's answer to a chat message.
 
-    Its key is derived from the message, so a retry cannot store a second answer.
+    The event's idempotency key is derived from the message, so a retry cannot store a second answer.
     """
     sent = message.event
     event = MessageAnswered(
@@ -100,13 +100,13 @@ class _Exchange:
     """The working state for answering one chat message. Each step of `TwinChat.answer` adds to it.
 
     Attributes:
-        search: The search for the message, which also says what its sender may see.
+        search: The request with which the twin's memory is searched. It also limits what the sender may see.
         found: The results of that search, and the session's earlier messages and answers.
         toolbox: The tools that the LLM may call for this message.
         sink: Streams pieces of the reply to the sender, if that is the twin's own person.
         fold: The twin's state, computed from its events. After a command such as "forget that", it is a copy that
             already shows the command's effect.
-        recorded: What the twin has learned from the message: the profile entries that it added or ended.
+        recorded: What the twin has learned from the message: the profile entries that were added or ended.
         answer: The answer so far.
         events: The events to store together with the answer, such as those of a command.
     """
@@ -123,7 +123,7 @@ class _Exchange:
     events: Sequence[NewEvent] = ()
 
     def report(self, kind: ReceiptKind, part: Answer) -> None:
-        """Merge `part` into the answer, turning its text into a receipt: a notice shown apart from the LLM's reply."""
+        """Add `part` to the answer so far. Its text becomes a receipt of this `kind`: a notice beside the reply."""
         if part.text:
             part = part.replace(text="", receipts=[*part.receipts, Receipt(kind=kind, text=part.text)])
         self.answer = _join_answers(self.answer, part)
@@ -132,7 +132,7 @@ class _Exchange:
 class TwinChat:
     """Writes a twin's chat answers, for its own person (the owner) and for other people (guests).
 
-    It does not store an answer: `Twin` does that with what `answer` returns.
+    This class stores no answer. Its caller, `Twin`, stores what the method `answer` returns.
     """
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies, memory: TwinMemory) -> None:
@@ -145,7 +145,7 @@ class TwinChat:
     def stop(self, message: StoredEvent[MessageSent]) -> None:
         """Cancel the writing of the reply to a message, now or as soon as it starts.
 
-        The twin still learns from what the message states.
+        Anything that the message says about the person is still added to their profile.
         """
         self._stops[message.id].set()
 
@@ -156,20 +156,20 @@ class TwinChat:
         stopwatch: Stopwatch,
         is_sure: Callable[[Reply], Awaitable[bool]] | None = None,
     ) -> tuple[Answer, Sequence[NewEvent]]:
-        """Answer a chat message, learn from it, and prepare any command in it, such as "forget that".
+        """Answer a chat message, update the profile from it, and prepare any command in it, such as "forget that".
 
-        Only a message of the twin's own person (the owner) can change the profile or give a command, and only their
-        reply is streamed while it is written. With an LLM, the reply comes first and the learning afterwards, so that
-        its text appears sooner. A background job later checks whether a new limit conflicts with earlier decisions.
+        Only a message of the twin's own person (the owner) can change the profile or give a command, and only a reply
+        to the owner is streamed while it is written. With an LLM, the profile is updated after the reply is written, so
+        that the reply appears sooner.
 
         Args:
             search: The result of `plan_search`, which says what the sender may see.
             stopwatch: Measures the retrieval time. The caller starts it before `plan_search`.
-            is_sure: For another sender, decides whether a reply may be sent. If not, they are told that the owner has
-                not shared that, exactly as if the twin did not know.
+            is_sure: For any sender but the owner, decides whether a reply may be sent. If not, the sender is told that
+                the owner has not shared this information, exactly as if the twin did not know it.
 
         Returns:
-            The answer, and the events that the caller must store in the same transaction.
+            The answer, and the events that the caller must store together with it, such as those of the command.
         """
         is_owner = message.event.sender == self._principal.uid
         # Ask now: an import that ends while the LLM writes is still missing from this answer.
@@ -202,19 +202,23 @@ class TwinChat:
             if was_importing:
                 exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
             exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
-        last_words = _find_foreign_words(exchange, reply)
-        answer = await self._dependencies.answerer.conclude(exchange.answer, last_words, exchange.sink)
+        language_sample = _find_language_sample(exchange, reply)
+        answer = await self._dependencies.answerer.conclude(exchange.answer, language_sample, exchange.sink)
         self._stops.pop(message.id, None)
         return answer, exchange.events
 
     async def _gather_evidence(
         self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
     ) -> _Exchange:
-        """Search the twin's memory for a message, and return the working state with the results and earlier turns."""
+        """Search the twin's memory for evidence with which to answer a chat message.
+
+        Returns:
+            A new working state for the answer, which holds the search results and the session's earlier messages.
+        """
         sent = message.event
         fold = self._memory.fold
 
-        fresh = await self._load_fresh(message)
+        fresh = await self._load_unindexed(message)
         found = await self._retrieve(search, fresh)
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
 
@@ -231,11 +235,11 @@ class TwinChat:
         await self._dependencies.count_retrieval(seconds)
 
     async def _generate_reply(self, exchange: _Exchange) -> Reply:
-        """Return the reply to a chat message, or the command that the message gives. Usually the LLM writes it.
+        """Return the reply to a chat message, which includes any command that the message gives, such as "forget that".
 
-        Three kinds of message bypass the LLM here. A button's tool call and a choice from a numbered list ("1 and 3")
-        get a reply without text, which later steps of `answer` fill. The approval of a drafted question sends that
-        question to the teammates' twins.
+        The LLM writes the reply, except in three cases. If a button on the page sent the message, or the message picks
+        from a numbered list ("1 and 3"), the reply is empty, and later steps of `answer` act on the message. If the
+        message approves a question that the twin drafted for teammates, the reply holds their twins' answers.
         """
         message = exchange.message
         if message.event.tool:
@@ -251,8 +255,8 @@ class TwinChat:
     async def _ask_team(self, sent: MessageSent, approved: GroupQuestion) -> Reply:
         """Send the teammates' twins a question that the person has approved, and return their answers as the reply.
 
-        The answers are receipts (notices that code adds), so no LLM rewords them. If the question is refused, the reply
-        has the error's message instead.
+        `sent` is the approving message. The answers go into the reply as receipts (notices that code adds), so no LLM
+        rewords them. If the server refuses to send the question, the reply has the error message instead.
         """
         await self._announce(sent, "Asking the others' twins")
         workspace = await self._dependencies.open_workspace()
@@ -266,10 +270,10 @@ class TwinChat:
         return Reply(kind="profile", receipts=receipts, evidence=found.evidence, read=read, states_nothing=True)
 
     async def _write_until_stopped(self, exchange: _Exchange) -> Reply:
-        """Have the answerer (the LLM, if there is one) write the reply, unless `stop` is called first.
+        """Have the LLM, or its offline stand-in, write the reply to a chat message, unless `stop` is called first.
 
-        A stopped reply keeps none of its partial text. Its sources are not known yet, so the text could not be erased
-        together with them.
+        After `stop`, the reply only says that it was stopped. The partial text is discarded: its sources are unknown,
+        so it could not be erased when the person erases one of them.
         """
         writing = asyncio.create_task(self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink))
         stopping = asyncio.create_task(self._stops[exchange.message.id].wait())
@@ -285,7 +289,7 @@ class TwinChat:
         return writing.result()
 
     async def _run_button_tool(self, exchange: _Exchange) -> None:
-        """If a button on the page sent the message, run the tool that it names and add the result to the answer."""
+        """If a button on the web page sent the chat message, run the tool named, and add its result to the answer."""
         if call := exchange.message.event.tool:
             tool = parse_call(call.name, call.arguments)
             result = await exchange.toolbox.answer(tool, self._build_request(exchange))
@@ -300,7 +304,7 @@ class TwinChat:
         """
         message = exchange.message
         await self._announce(message.event, "Carrying out your request")
-        fresh = await self._load_fresh(message)
+        fresh = await self._load_unindexed(message)
         runner = CommandRunner(
             command=command,
             request=self._build_request(exchange),
@@ -330,8 +334,12 @@ class TwinChat:
     async def _answer_after_command(self, exchange: _Exchange, command: Command, fresh: Sequence[Memory]) -> None:
         """Answer the question in a message that also gave a command, as in "Forget my diet. What should I cook?".
 
-        The answer uses the twin's state after the command. The LLM sees no earlier turns of the chat and, unless the
-        command was about a task, gets no tools, since both could bring back what is being forgotten.
+        The reply is added to `exchange.answer`, and is based on the twin's state after the command. The LLM sees no
+        earlier messages of the chat, and can call no tools such as search, since either could bring back what is being
+        forgotten. Only after a command about a task does it keep its tools.
+
+        Args:
+            fresh: Recent chat messages that the vector store has yet to index, as further evidence.
         """
         search = replace(exchange.search, text=command.question)
         found = await self._retrieve(search, fresh)
@@ -342,7 +350,7 @@ class TwinChat:
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
-        """Run a self-test: ask about a known fact as the twin's person, and report if it was retrieved and used.
+        """Run a self-test: ask `fact.question` as the twin's person, and report if the known answer is found and used.
 
         A reply that only quotes search results does not count as an answer. Nothing is stored.
 
@@ -350,7 +358,7 @@ class TwinChat:
             fold: The twin's current state, computed from its events.
 
         Raises:
-            LlmUnavailable: The LLM gave no answer. It is an `LlmOverBudget` if the budget is spent.
+            LlmUnavailable: The LLM gave no answer. The subclass `LlmOverBudget` means that the budget is spent.
         """
         search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=True)
         found = await self._retrieve(search, ())
@@ -377,10 +385,10 @@ class TwinChat:
         )
 
     async def plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
-        """Build the request with which the twin's memory is searched for a chat message.
+        """Build the request with which the twin's memory is searched for evidence to answer a chat message.
 
-        For a sender other than the twin's own person, it is limited to the projects that the two have in common. It
-        also carries what the previous answer cited, for follow-up questions.
+        For a sender other than the twin's own person, the search is limited to the projects that both belong to. The
+        request also lists what the twin's previous answer cited, in case the message is a follow-up question.
         """
         sent = message.event
         projects = None
@@ -392,21 +400,25 @@ class TwinChat:
         search = RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide=True)
         return replace(search, cited=await self._retrieval.load_citations(search))
 
-    async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
-        """Return the chat messages before this one that the vector store has yet to index, so a search would miss."""
+    async def _load_unindexed(self, message: StoredEvent[MessageSent]) -> list[Memory]:
+        """Return the chat messages before `message` that the vector store has yet to index, and a search would miss."""
         await self._memory.load_backlog()
         return self._build_memories(self._memory.unprojected, before=message.version)
 
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
         """Convert the chat messages among `events` to `Memory` objects, as the vector store would return them.
 
-        What remains of a partly forgotten message is included. Events at or after the stream position `before` are not.
+        Only events before the stream position `before` are used. If the person had the twin forget part of a message,
+        the rest of that message is included.
         """
         earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_for_mem0(self._principal.uid, earlier)]
 
     async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        """Search the twin's memory, and add the latest `fresh` (not yet indexed) messages that the sender may see."""
+        """Run a search of the twin's memory, and return the results together with the latest of the `fresh` messages.
+
+        `fresh` are chat messages that the vector store has yet to index. Those that the asker may not see are left out.
+        """
         stopwatch = Stopwatch()
         found = await self._retrieval.gather(search)
         log.info("the stores were searched", extra={"search_ms": round(1000 * stopwatch.stop(), 1)})
@@ -415,10 +427,17 @@ class TwinChat:
         return found
 
     def _build_toolbox(self, sent: MessageSent, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
-        """Build the tools that the LLM may call while answering one message. They find only what its sender may see."""
+        """Build the tools, such as memory search, that the LLM may call while it answers the chat message `sent`.
+
+        They find only what `search` allows the sender to see. `fresh` are recent messages that are not indexed yet.
+        """
 
         async def search_again(tool: SearchMemory) -> AnswerRequest:
-            """Run a search that the LLM asked for, with the sender's access rights, and return the results."""
+            """Run a memory search that the LLM asked for, limited to what the chat message's sender may see.
+
+            Returns:
+                The results, in the form in which the answering LLM gets its evidence.
+            """
             period = DateRange(*tool.period) if tool.period else None
             new_search = replace(
                 search,
@@ -436,7 +455,7 @@ class TwinChat:
             return await self._retrieval.search_decisions(search, query, as_of)
 
         async def find_chats(name: str) -> AnswerRequest:
-            """Return an `AnswerRequest` with excerpts and message counts of the owner's chats with the named person."""
+            """Return excerpts and message counts of the chats between the twin's person and `name`, as LLM evidence."""
             written, excerpts = await self._retrieval.find_chats(name)
             request = build_request(search, excerpts, self._memory.fold, self._dependencies.clock.now())
             return request.add_results(*count_messages(written, request))
@@ -444,7 +463,10 @@ class TwinChat:
         return Toolbox(self._dependencies, search_again, search_decisions, find_chats, partial(self._announce, sent))
 
     def _build_sink(self, sent: MessageSent) -> TextSink:
-        """Return a callback that streams pieces of the reply to a message, if the twin's own person sent that."""
+        """Return a callback that streams pieces of the reply to the chat message `sent`.
+
+        The callback does nothing unless the sender is the twin's own person.
+        """
         return lambda text: self._publish(sent, ChatToken(text=text))
 
     async def _announce(self, sent: MessageSent, step: str) -> None:
@@ -454,17 +476,18 @@ class TwinChat:
     async def _publish(self, sent: MessageSent, token: ChatToken) -> None:
         """Stream a piece of the reply or a progress label, but only if the twin's own person sent the message.
 
-        Anybody else gets just the finished answer. A stream would show them what the twin searches, and text that has
-        yet to pass the privacy check.
+        Anybody else gets just the finished answer. A stream would show them what the twin searches for, and text that
+        has yet to pass the privacy check.
         """
         if sent.sender == self._principal.uid:
             channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
             await self._dependencies.publish(channel, token.model_dump_json())
 
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
-        """Build the input for the LLM that answers: the message, the evidence that its sender may see, and the tools.
+        """Build the input for the LLM that answers a chat message: the message, its evidence, and the callable tools.
 
-        Only for the twin's own person does it also allow commands, such as "forget that" and "undo".
+        The evidence is limited to what the sender may see. Commands, such as "forget that" and "undo", are enabled only
+        if the sender is the twin's own person.
         """
         request = build_request(exchange.search, exchange.found, exchange.fold, self._dependencies.clock.now())
         request = replace(request, recorded=exchange.recorded, tools=exchange.toolbox, stopwatch=exchange.stopwatch)
@@ -477,19 +500,19 @@ class TwinChat:
         return replace(request, command_text=exchange.message.event.own_words, can_undo=can_undo, record=record)
 
     async def _record_early(self, exchange: _Exchange) -> AnswerRequest:
-        """Update the profile from the message now, instead of after the reply, and return the updated request.
+        """Update the profile from a chat message before the reply is written, and return the input for writing it.
 
-        The answerer without an LLM calls this, as `AnswerRequest.record`, because its reply depends on what was
-        recorded.
+        Normally the profile is updated after the reply. The offline answerer, which has no LLM, calls this instead (as
+        `AnswerRequest.record`), because its reply depends on which profile entries the message added.
         """
         exchange.recorded = await self._memory.record_message(exchange.message)
         return self._build_request(exchange)
 
 
-def _find_foreign_words(exchange: _Exchange, reply: Reply) -> str:
-    """Return a sample of the conversation's language if that may not be English, and otherwise "".
+def _find_language_sample(exchange: _Exchange, reply: Reply) -> str:
+    """Return a sample of the chat's text if the chat may be in a language other than English, and otherwise "".
 
-    The notices that code adds to an answer are in English. The LLM uses the sample to translate them.
+    The notices that code adds to an answer are in English. An LLM translates them into the language of the sample.
     """
     picked = find_picked(exchange.found.turns, exchange.message)
     # A reply such as "2" shows no language, so use the previous answer, which offered the numbered list.
@@ -499,10 +522,11 @@ def _find_foreign_words(exchange: _Exchange, reply: Reply) -> str:
 
 
 def _report_unread(exchange: _Exchange) -> None:
-    """Handle a message that was not fully understood, and so may state a limit that the profile now lacks.
+    """Warn about a chat message that was not fully understood, and so may state a limit that the profile now lacks.
 
-    If a part of it was recorded, the answer warns that the rest was not. An event is also added that makes Parley ask
-    the person to confirm their limits, unless an earlier message has caused one.
+    If part of the message became a profile entry, the answer says that the rest did not. `exchange.events` also gets an
+    event that makes Parley ask the person to confirm their limits, unless an earlier message has already led to that
+    request.
     """
     if exchange.recorded.entries:
         exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
@@ -511,19 +535,23 @@ def _report_unread(exchange: _Exchange) -> None:
 
 
 def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) -> bool:
-    """Return whether a chat turn belongs in the history that is shown with `message`.
+    """Return whether `turn`, a message or an answer in the same chat session, came before `message` in the dialogue.
 
-    A turn of the sender does if it was sent earlier. An answer of the twin always does, even if it was stored later:
-    messages are answered in order, so it answers an earlier one.
+    A message did if it was stored earlier. An answer of the twin always did, even if it was stored later: messages are
+    answered in order, so it must belong to an earlier message.
     """
     return turn.event.role == "twin" or turn.version < message.version
 
 
 def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
-    """Build the notice that tells the person what their twin has learned from their message.
+    """Build the notice that tells the person how their chat message has changed their profile.
 
-    It also says if the message still waits to be read, was read only in part, or replaces an earlier version. If the
-    message `is_statement` and nothing came of it, the notice says that nothing was recorded.
+    The notice also says if the message has yet to be processed, was understood only in part, or is an edit that
+    replaces an earlier message.
+
+    Args:
+        is_statement: The message states something, and does not merely ask. If there is no change to report, the notice
+            then says that nothing was recorded.
     """
     recorded = exchange.recorded
     sentences = list(describe_changes(recorded, exchange.fold))
@@ -552,10 +580,14 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
 
 
 def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
-    """Return the profile changes of a message that are still in effect after the command in that same message.
+    """Return the profile changes that a chat message has caused, corrected for a command in that same message.
 
-    In "I am ill, keep that secret", the command may replace the new entry with a restricted copy, and the copy is then
-    reported. `fold` is the twin's state with the command applied.
+    In "I am ill, keep that secret", the first half adds an entry, and the command may replace that with a secret copy.
+    The result then has the copy.
+
+    Args:
+        recorded: The changes before the command.
+        fold: The twin's state after the command.
     """
     ids = {entry.id for entry in recorded.entries}
     ids |= {str(derive_event_id(message.stream, make_copy_key(message, id))) for id in ids}
@@ -570,10 +602,11 @@ def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent]
 
 
 def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
-    """Convert the LLM's `Reply` to the `Answer` that is stored, adding which sources were read or unavailable.
+    """Convert the LLM's `Reply` to the `Answer` that is stored. `found` holds the search results behind the reply.
 
-    The sources of the session's earlier answers count as read too, because the LLM saw those answers and may repeat
-    them. Erasing a source can then find every answer that may contain it.
+    The answer names the stores that could not be searched, and every source that the LLM saw, so that erasing a source
+    can find each answer that may repeat it. This includes the sources of the session's earlier answers, because the LLM
+    saw those answers too.
     """
     read = list(reply.read)
     quoted_rooms = dict(reply.quoted_rooms)

@@ -59,8 +59,8 @@ def check_speech(words: str, used: Sequence[int], entries: Mapping[int, str]) ->
         entries: The entries that it was shown, by number.
 
     Raises:
-        ValueError: The message is too long, cites no entry, or cites an unknown one. The error's text is sent back to
-            the LLM, so that it can correct its answer.
+        ValueError: The message is too long, has text but cites no entry, or cites an unknown entry. The error's text is
+            sent back to the LLM, so that it can correct its answer.
     """
     require_numbers(used, entries, "entry")
     if words.strip() and not used:
@@ -74,15 +74,20 @@ def number_sources(sources: Sequence[Source]) -> dict[int, str]:
     return {number: source.dated_text for number, source in enumerate(sources, 1)}
 
 
-async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
-    """Have the LLM write a message for a person from `sources`, the profile entries and posts that it may use.
+async def _write_speech(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
+    """Have the LLM write a message on a person's behalf from `sources`, the profile entries and posts that it may use.
 
-    `prompt` has the instructions, and `data` the context. The result's text is empty if there is nothing to say.
+    Args:
+        prompt: The instructions for the LLM.
+        data: Further input for the prompt, such as the room's question and the debate so far.
+
+    Returns:
+        The message's text, which is empty if there is nothing to say, and the numbers (from 1) of the sources used.
     """
     entries = number_sources(sources)
 
     def read(speech: Speech) -> Speech:
-        """Validate the LLM's message, and strip its outer whitespace. Raises ValueError to have it corrected."""
+        """Return the LLM's message without outer whitespace. Raise ValueError if it is too long or cites wrongly."""
         check_speech(speech.text, speech.used, entries)
         return speech.replace(text=speech.text.strip())
 
@@ -92,18 +97,19 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sour
 async def ask_in_debate[S: Value, R](
     model: ChatModel, prompt: str, data: Mapping[str, object], schema: type[S], read: Callable[[S], R]
 ) -> R:
-    """Ask the LLM for an answer in `schema`, and return what `read` makes of it.
+    """Send the LLM the instructions in `prompt` with the input `data`, and return its answer, converted by `read`.
 
-    If the provider refuses the request, it is sent again without the "debate" and "project" fields of `data`. Other
-    people wrote those, and their text should not be able to silence this twin.
+    The answer must fit `schema`. `read` may raise ValueError to have the LLM correct it. If the provider refuses the
+    request, as a content filter may, the request is sent again without the "debate" and "project" fields of `data`.
+    Other people wrote those fields, and their text should not be able to silence this twin.
     """
     bare = {name: value for name, value in data.items() if name not in ("debate", "project")}
     ask = partial(ask_and_read, model, schema=schema, read=read)
     return await retry_without_passages(ask, compose_prompt(prompt, data), compose_prompt(prompt, bare))
 
 
-WRITE_OBJECTION = Job("speak", llm=_write, cached=False)
-WRITE_TURN = Job("speak", llm=_write, cached=False)
+WRITE_OBJECTION = Job("speak", llm=_write_speech, cached=False)
+WRITE_TURN = Job("speak", llm=_write_speech, cached=False)
 
 
 @dataclass(frozen=True)
@@ -116,7 +122,8 @@ class Speaker(ABC):
     Attributes:
         policy: Says which of the person's profile entries the group and the mediator may hear.
         question: The room's question, with the messages that the twin may read.
-        log_sources: Must be called with the IDs of the entries and posts behind a text, before that is returned.
+        log_sources: Records in the person's disclosure log the IDs of the entries and posts used for a message. Call it
+            before returning the message.
     """
 
     policy: DisclosurePolicy
@@ -124,11 +131,11 @@ class Speaker(ABC):
     log_sources: LogSources
 
     async def write_position(self, mode: Mode) -> Opening:
-        """Return the twin's opening statement on the room's question, after logging its sources.
+        """Return the twin's opening statement on the room's question, and log the profile entries and posts used.
 
-        In a debate, the result also has a confidential note for the mediator, and may have a labelled guess at the
-        person's answer. It is empty if the twin may not speak. If the LLM fails, `llm_failure` is set, and nothing is
-        raised.
+        If `mode` is "debate", the result also has a confidential note for the mediator, and may have a guess at the
+        person's answer, labelled as such. The result has none of these if the twin may only vote, or the poll is
+        secret. An LLM error is not raised, but reported in the result's `llm_failure`.
         """
         opening = Opening(person=self.policy.profile.person, mode=self.policy.mode)
         if not self._may_speak:
@@ -136,15 +143,16 @@ class Speaker(ABC):
         try:
             if mode == "debate":
                 return await self._open_debate(opening)
-            return opening.replace(position=await self._state_plainly())
+            return opening.replace(position=await self._assemble_statement())
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
 
     @abstractmethod
     async def write_reply(self) -> Rejoinder:
-        """Return a reply, if any, to one of the other participants' messages in `question`.
+        """Return the twin's reply, if any, to another participant's message in the debate.
 
-        The result also has the profile entries that those messages made relevant, for the mediator's confidential note.
+        If the debate has made further profile entries relevant, the result lists those too, to be added to the twin's
+        confidential note for the mediator.
         """
 
     @abstractmethod
@@ -153,14 +161,15 @@ class Speaker(ABC):
 
     @abstractmethod
     async def _open_debate(self, opening: Opening) -> Opening:
-        """Return the empty `opening` filled in for a debate, after logging the sources of its parts.
+        """Return a copy of the blank `opening` with the twin's first contribution to a debate filled in.
 
-        The parts are the public statement, any guess at the person's answer, and the note for the mediator.
+        The contribution is a public statement, any guess at the person's answer, and a confidential note for the
+        mediator. The profile entries and posts used are first passed to `log_sources`.
         """
 
     @abstractmethod
-    async def _list_bearing(self) -> list[ProfileEntry]:
-        """List the profile entries that the group may hear and that are relevant to the question, most decisive first.
+    async def _list_relevant_entries(self) -> list[ProfileEntry]:
+        """List the profile entries that bear on the room's question and that the group may hear, most important first.
 
         Raises:
             LlmError: The LLM that selects them failed.
@@ -168,7 +177,7 @@ class Speaker(ABC):
 
     @abstractmethod
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-        """Return those of the person's `likes` that would be sensible options on a poll's list, best first.
+        """Return the profile entries among `likes` whose liked thing would suit the poll's list `listed`, best first.
 
         For a list of dishes, "I love sushi" is kept and "I love hiking" is not.
 
@@ -177,28 +186,28 @@ class Speaker(ABC):
         """
 
     @abstractmethod
-    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+    async def _keep_safe_to_say(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Return those profile entries that the person would likely be content to have repeated to the group.
 
         Raises:
             LlmError: The LLM that rates them failed.
         """
 
-    async def _state_plainly(self) -> Message | None:
-        """Assemble the twin's statement for a poll from stored sentences, and log their sources.
+    async def _assemble_statement(self) -> Message | None:
+        """Assemble the twin's opening statement from the wording of profile entries, and log which entries it uses.
 
-        The statement repeats the relevant profile entries that the group may hear. For a list that takes new options,
-        it also proposes what the person likes: "I love sushi. I propose sushi." An LLM may select the entries, but
-        writes nothing. Returns None if there is nothing to say.
+        The statement repeats the relevant profile entries that the group may hear. If a poll's list takes new options,
+        the statement also proposes what the person likes: "I love sushi. I propose sushi." An LLM may select the
+        entries, but writes nothing. Returns None if there is nothing to say.
         """
         likes: dict[str, list[ProfileEntry]] = {}
         for listed in self.question.lists:
             if listed.kind == "choice" and listed.is_open:
                 likes[listed.name] = await self._find_new_likes(listed)
-        entries = [*await self._list_bearing(), *chain(*likes.values())]
+        entries = [*await self._list_relevant_entries(), *chain(*likes.values())]
         rated = {entry.id: entry for entry in entries}
         rated |= {entry.id: _add_proposal(entry) for entry in chain(*likes.values())}
-        sure = {entry.id for entry in await self._keep_sure(list(rated.values()))}
+        sure = {entry.id for entry in await self._keep_safe_to_say(list(rated.values()))}
         entries = [entry for entry in entries if entry.id in sure]
 
         proposed: dict[str, list[Option]] = {}
@@ -208,7 +217,7 @@ class Speaker(ABC):
                 proposed[name] = [make_option(capitalise(get_liked(entry))) for entry in kept]
                 liked += kept
 
-        said = fit_sources([self._repeat(entry) for entry in entries], _MAX_STATEMENT_CHARS)
+        said = fit_sources([self._quote_dated_if_old(entry) for entry in entries], _MAX_STATEMENT_CHARS)
         sentences = [end_sentence(source.text) for source in said]
         if liked:
             sentences.append(f"I propose {join_phrases(list(dict.fromkeys(map(get_liked, liked))), 'or')}.")
@@ -218,17 +227,21 @@ class Speaker(ABC):
         message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
         return message and message.replace(proposed=proposed)
 
-    def _repeat(self, entry: ProfileEntry) -> Source:
-        """Return a profile entry's sentence for a public statement, with its date appended if it is over a year old."""
+    def _quote_dated_if_old(self, entry: ProfileEntry) -> Source:
+        """Return a profile entry's ID and wording, for use in the twin's public statement.
+
+        If the entry is over a year old, its date is appended, as in "My son is two (2017-05-02)".
+        """
         quoted = self.policy.quote_entry(entry)
         if quoted.said_on and self.question.asked_at - entry.stated_at > MAX_UNCONFIRMED_AGE:
             return quoted.replace(text=f"{quoted.text.removesuffix('.')} ({quoted.said_on})")
         return quoted
 
     async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
-        """Return the profile entries, such as "I love sushi", whose liked things the twin adds to a poll's list.
+        """Return profile entries, such as "I love sushi", from which the twin proposes new options for a poll's list.
 
-        Each thing appears once, and none that the question already offers. `MAX_LIKES` limits their number.
+        No two entries name the same thing, and none names an option that the poll already has. There are at most
+        `MAX_LIKES`, or twice as many if several options can win.
         """
         taken = {collect_stems(option.label) for option in self.question.options}
         likes = {collect_stems(get_liked(entry)): entry for entry in self._entries if get_liked(entry)}
@@ -244,7 +257,8 @@ class Speaker(ABC):
     def _build_message(self, kind: MessageKind, text: str, sources: Collection[str]) -> Message | None:
         """Build a room message from the twin, or return None if `text` is empty. The room assigns its ID later.
 
-        `sources` are the IDs of the profile entries and posts behind the text, which is cut to the maximum length.
+        `text` is cut to the maximum length of a message. `sources` are the IDs of the profile entries and posts that it
+        was written from.
         """
         if not text:
             return None
@@ -260,17 +274,18 @@ class Speaker(ABC):
 
 
 def word_for_mediator(policy: DisclosurePolicy, entry: ProfileEntry) -> Source:
-    """Convert a profile entry from `policy.list_entries` to an item of the twin's confidential note to the mediator.
+    """Convert a profile entry, as `policy.list_entries` words it, to an item of the confidential note to the mediator.
 
     Two flags tell the mediator what it may repeat. `is_open` marks an entry that the group may hear anyway.
-    `is_safety_rule` marks a hard limit on food or access, such as an allergy, which may be stated without a name.
+    `is_safety_rule` marks a hard limit on food or access, such as an allergy, which the mediator may state without
+    saying whose it is.
     """
     is_safety_rule = entry.value.is_hard and entry.value.disclosure in ("food", "access")
     return policy.quote_entry(entry).replace(is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
 
 
 def end_sentence(text: str) -> str:
-    """Append a full stop to a non-empty text that ends in a letter, a digit, ")" or "%", so that another can follow."""
+    """Return `text` with a full stop added if it ends in a letter, a digit, ")" or "%". `text` must not be empty."""
     return f"{text}." if text[-1].isalnum() or text[-1] in ")%" else text
 
 
@@ -281,13 +296,14 @@ def get_liked(entry: ProfileEntry) -> str:
 
 
 def _add_proposal(like: ProfileEntry) -> ProfileEntry:
-    """Return an entry about something that the person likes, with "I propose <that thing>." added to its wording.
+    """Return a copy of a profile entry such as "I love sushi." with "I propose sushi." appended to its wording.
 
-    The privacy check must rate all that the poll would show, and the wording alone need not name the thing.
+    The privacy check rates this wording. It has to include the option that the twin would add to the poll, because the
+    entry's own wording may not name that option.
     """
     return like.replace(wording=f"{like.wording} I propose {get_liked(like)}.")
 
 
 def fit_sources(sources: Sequence[Source], space: int) -> list[Source]:
-    """Return as many non-empty sources as fit into `space` characters of text in total, preferring earlier ones."""
+    """Return the non-empty `sources` whose texts together fit into `space` characters, preferring earlier ones."""
     return take_fitting((source for source in sources if source.text), lambda source: len(source.text), space)

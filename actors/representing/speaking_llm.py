@@ -192,14 +192,14 @@ class LlmSpeaker(Speaker):
         return Rejoinder(reply=reply, note=note)
 
     @override
-    async def _list_bearing(self) -> list[ProfileEntry]:
+    async def _list_relevant_entries(self) -> list[ProfileEntry]:
         if not self._entries:
             return []
         shortlist = partial(SHORTLIST.run, self.model, self._describe_question())
         return await ask_with_fitting(shortlist, await self._select(self._entries))
 
     @override
-    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+    async def _keep_safe_to_say(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         return await self.discretion.keep_sure(self.question.text, entries)
 
     @override

@@ -37,8 +37,8 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
 
     Returns:
         "agreed" or "objected" if they answered this version in person, "delegated" if they left the decision to their
-        twin, "settled" if their twin agreed for them under a standing permission, and otherwise "none". An answer to an
-        earlier version gives "none".
+        twin, "settled" if their twin agreed on their behalf, as they have allowed it to in this project, and otherwise
+        "none". An answer to an earlier version gives "none".
     """
     match debate.answers.get(person):
         case Agreed(proposal=id) if id == debate.resolution_id:
@@ -54,10 +54,11 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
 
 
 def _is_settled(debate: Debate, person: str) -> bool:
-    """Return whether a person's twin agrees to the proposal on their behalf, as they may allow for small matters.
+    """Return whether a person's twin has agreed to the current proposal on their behalf, with their prior permission.
 
-    The twin's verdicts must offer that, with no doubt about a limit, no unread text and no LLM failure. It never
-    applies to a person who takes part in the room themselves: see `has_part`.
+    The twin's agreement does not count if the twin has a doubt about a hard limit, has yet to process some of the
+    person's messages or files, or had an LLM failure. Nor does it count if the person takes part in the room
+    themselves, for example by writing in it.
     """
     check = debate.get_check(person)
     if not (debate.proposal and check and check.settles) or any(list_pending(check, check.verdicts)):
@@ -68,7 +69,8 @@ def _is_settled(debate: Debate, person: str) -> bool:
 def has_part(debate: Debate, person: str) -> bool:
     """Return whether a person is personally involved in the room, so that their twin may not agree for them.
 
-    They are if they opened it, have written in it, or have yet to answer a private question of the mediator.
+    A person is involved if they opened the room, have written in it, or have yet to answer a private question of the
+    mediator.
     """
     has_written = any(words.is_own and words.person == person for words in debate.history.conversation.contributions)
     is_asked = any(asked.person == person for asked in debate.list_open_questions())
@@ -115,8 +117,9 @@ def count_agreed(debate: Debate) -> int:
 def find_stance(debate: Debate, person: str) -> Stance:
     """Return whether a participant counts as for or against the proposal, as neutral, or as unknown.
 
-    An agreement or a standing objection decides. Otherwise their twin's rating from 0 to 5 does: 3 or more is "for",
-    below 2 is "against", between them is "neutral", and no rating is "unknown".
+    They are "for" if they, or their twin on their behalf, agreed to the current version. They are "against" if they
+    objected to any version, and have not lifted the objection. Otherwise their twin's rating from 0 to 5 decides: 3 or
+    more is "for", below 2 is "against", between them is "neutral", and no rating is "unknown".
     """
     if find_response(debate, person) in ("agreed", "settled"):
         return "for"
@@ -132,7 +135,7 @@ def find_stance(debate: Debate, person: str) -> Stance:
 
 
 def list_own_vetoers(debate: Debate) -> list[str]:
-    """Return the IDs of the people who have personally objected with "not possible for me", and not lifted that.
+    """Return the IDs of the people who have personally objected with "not possible for me", and still do.
 
     Such a veto carries over to later versions of the proposal. The twins' vetoes are not included.
     """
@@ -147,7 +150,8 @@ def list_own_vetoers(debate: Debate) -> list[str]:
 def is_impossible(debate: Debate) -> bool:
     """Return whether the latest proposal is ruled out by a twin's veto, a person's veto, or a budget that it exceeds.
 
-    A person's veto counts here only if it is about this exact version. `is_vetoed` also counts earlier ones.
+    A person's veto counts here only if it was cast on this version of the proposal. `is_vetoed` also counts their
+    vetoes of earlier versions.
     """
     if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
         return True
@@ -166,10 +170,13 @@ def is_vetoed(debate: Debate) -> bool:
 
 
 def may_ask_people(debate: Debate) -> bool:
-    """Return whether a proposal that a planner (an outside program) sent for approval should now go to the people.
+    """Return whether people should now be asked to approve a proposal that a planner (an outside program) has sent.
 
-    It should if no twin is against it and nothing vetoes it. Only the twins' first judgement of the planner's latest
-    text can do this: if they stopped it then, the planner has moved on, and a later change of mind must not revive it.
+    Twins judge such a proposal first. The result is True if the planner asked for approval, people have not been asked
+    yet, no twin is against the proposal, and nothing vetoes it.
+
+    Only the twins' first judgement of the planner's latest proposal counts. If they rejected it then, the planner has
+    moved on, so a later change of mind gives False.
     """
     config = debate.config
     if not (config.asks_approval and config.is_under_review and debate.proposal):
@@ -182,10 +189,10 @@ def may_ask_people(debate: Debate) -> bool:
 
 
 def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
-    """Return whether a proposal can no longer be adopted because it has been overtaken.
+    """Return whether a proposal can no longer be adopted because it is out of date.
 
-    That is so if the organiser closed the room while seeing another version, if the planner (an outside program) has
-    sent a newer text, or if it is too late for one of the proposal's meetings.
+    It is out of date if the organiser was looking at another version when they closed the room, if the planner (an
+    outside program) that wrote it has sent a newer version, or if one of its meetings has already begun.
     """
     resolution = proposal.resolution
     if debate.closed_on not in (None, resolution.id) or debate.is_revised_since(proposal):
@@ -200,8 +207,10 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     """Return whether everybody has accepted the proposal, so that the room can close before its deadline.
 
     Each participant must have agreed, in person or through their twin, or have left the decision to a twin that is not
-    against it. At least one must be for it, and nobody may veto it. If the room expects a number of people, so many
-    must have joined. A room that admits guests and has no such number gives False.
+    against the proposal. At least one participant must be in favour, and there must be no veto.
+
+    If the room expects a certain number of participants, that many must have joined. If it admits guests and expects no
+    certain number, the result is False, since more guests may come.
 
     Args:
         members: The IDs of the people who still have access to the room. Nobody else is waited for.
@@ -222,7 +231,8 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
     """Return how many people have personally answered the current proposal, and how many are expected to.
 
-    None if the room does not wait for people. `members` are the IDs of those who still have access to it.
+    The result is None if the room is set to decide by twins alone, without waiting for people. `members` are the IDs of
+    the people who still have access to the room.
     """
     if not debate.config.wait_for_people:
         return None
@@ -232,9 +242,10 @@ def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
 
 
 def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
-    """Return the IDs of the participants whose answers the room waits for: those among `members`, who have access.
+    """Return the IDs of the participants whose answers the room waits for.
 
-    The fictional people of a sample project are left out, unless an answer has been given for them.
+    These are the participants among `members`, the people who still have access to the room. The fictional people of a
+    demo project cannot answer, so each is listed only if an answer is already stored in their name.
     """
     present = [person for person in debate.config.question.participants if person in members]
     return [person for person in present if not is_sample(person) or person in debate.answers]
@@ -244,9 +255,11 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
     """Return the result that the debate would have if the room closed now.
 
     The outcome is "decided" if there is a current proposal that nobody vetoes, with more participants for it than
-    against. It is `provisional` if a hard limit may have been missed, and a best guess if the participants with an
-    unknown stance could overturn it. The result also has each person's next open question. It lacks the winning text,
-    which `adopt` adds at closing.
+    against. Such a result is marked `provisional` if a twin may have missed a hard limit, and `is_best_guess` if the
+    participants whose stance is unknown could overturn it.
+
+    The result also has the next question, if any, that each person is asked. It does not include the winning proposal,
+    which `adopt` adds when the room closes.
 
     Args:
         members: The IDs of the people who still have access to the room.
@@ -274,7 +287,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         provisional=outcome == "decided" and bool(pending),
         is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
         pending=pending,
-        questions=tuple(_keep_first_of_each(asked)),
+        questions=tuple(_keep_one_per_person(asked)),
         llm_failure=_find_llm_failure(debate),
         is_reading=debate.phase is Phase.READING,
         awaits_text=debate.phase is Phase.READING and not is_closing(debate.history),
@@ -284,9 +297,11 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 def adopt(debate: Debate, result: Result) -> Result:
     """Turn a result of `count_debate` into the final result with which the room closes.
 
-    If the proposal has won, this adds its text, the earlier decisions' lines that it cancels, and who is excused from
-    its meetings. But twins alone may neither cancel earlier decisions nor adopt the proposal of a planner (an outside
-    program). In a room that does not wait for people, such a result becomes "incomplete".
+    If the proposal has won, this adds its decision, the IDs of the earlier decisions that it cancels, and who is
+    excused from its meetings.
+
+    Some rooms decide by twins alone, without waiting for people. Twins alone may neither cancel earlier decisions nor
+    adopt the proposal of a planner (an outside program), so in those cases the outcome becomes "incomplete".
     """
     result = result.replace(turnout=None)  # Turnout minus the published agreements would reveal the objections.
     if debate.proposal is None or result.outcome != "decided":
@@ -299,9 +314,9 @@ def adopt(debate: Debate, result: Result) -> Result:
 
 
 def _list_absent(debate: Debate) -> dict[int, list[str]]:
-    """Return the IDs of the optional participants who cannot attend each of the proposal's meetings.
+    """Return, for each of the proposal's meetings, the IDs of the people who cannot attend and are not required to.
 
-    The keys are the meetings' numbers, from 1. These people's calendars are not booked for them.
+    The keys are the meetings' numbers, from 1. A meeting that nobody misses has no key.
     """
     absent: defaultdict[int, list[str]] = defaultdict(list)
     for person, verdict in debate.verdicts.items():
@@ -313,18 +328,24 @@ def _list_absent(debate: Debate) -> dict[int, list[str]]:
 def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
     """Yield each reason why the proposal may yet prove impossible for somebody, which makes the result provisional.
 
-    A reason is a twin's doubt about a hard limit, text that a twin has not read, or a twin that failed to judge.
+    There are three kinds: a twin is unsure whether a hard limit is broken, has yet to process some of its person's
+    messages or files, or could not judge because of an error.
     """
     for check in debate.list_checks():
         yield from list_pending(check, [debate.get_verdict(check.person)])
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
-    """Return the kind of LLM failure that has left the debate incomplete, or None if there was none.
+    """Return the kind of LLM failure to report with the debate's result, or None if there is none to report.
 
     An outage ("unavailable"), of the mediator's LLM or a twin's, takes priority, because the room waits and retries. A
     spent budget ("over_budget") makes it wait too, so that is reported only while there is no proposal to decide on.
     "failed" is any other failure of the mediator.
+
+    Returns:
+        The first of these that applies. "unavailable" if the LLM was down for the mediator or for any twin.
+        "over_budget" if the LLM budget ran out and there is no proposal that people could decide on. "failed" if the
+        mediator's last attempt to propose failed for another reason.
     """
     if debate.phase is Phase.OUTAGE or any(check.llm_failure == "unavailable" for check in debate.list_checks()):
         return "unavailable"
@@ -333,7 +354,7 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
     return "failed" if debate.phase is Phase.FAILED else None
 
 
-def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
+def _keep_one_per_person(questions: Iterable[Question]) -> list[Question]:
     """Keep only the first question for each person, so that nobody is asked several things at once in a room."""
     first: dict[str, Question] = {}
     for question in questions:
@@ -344,8 +365,8 @@ def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
 def _present_question(asked: PrivateQuestion) -> Question:
     """Convert the mediator's private question to the form that the person's inbox shows.
 
-    The person can answer in free text, or decline. If the mediator asks for permission to tell the group a `sentence`,
-    they also get the buttons "Tell them" and "No".
+    The person can answer in free text, or decline. If the mediator asks for permission to tell the group something
+    (`asked.sentence`), the person also gets the buttons "Tell them" and "No".
     """
     answers = (TELL_THEM, NO, DECLINE) if asked.sentence else (DECLINE,)
     return Question(
@@ -356,9 +377,9 @@ def _present_question(asked: PrivateQuestion) -> Question:
 def _ask_about_limits(debate: Debate) -> Iterator[Question]:
     """Yield the question "Is this possible for you?" for each participant whose twin vetoes or doubts the proposal.
 
-    A proposal that a veto has kept from being posted is shown only to the people with a veto, inside their question.
-    Answered questions are skipped, and nobody is asked before a planner (an outside program) has put its proposal to
-    the people.
+    If a veto has kept the proposal from being posted, only the people whose twins veto it are asked, and their question
+    quotes it. A question that was already answered is skipped. Nobody is asked about the proposal of a planner (an
+    outside program) while only twins are reviewing it.
     """
     proposal = debate.checked
     if proposal is None or debate.config.is_under_review:

@@ -23,15 +23,16 @@ from parley.rooms.submissions import PlanSubmitted
 
 @dataclass(frozen=True)
 class Setback:
-    """Feedback to the mediator on why its text failed the twins' check, so that it can revise the text.
+    """Feedback that tells the mediator why its proposal or private questions were rejected, so that it can revise them.
 
     Attributes:
-        lines: All lines of the failed text. Empty if it is the proposal already posted, or had only questions.
+        lines: All lines of the rejected proposal. Empty if that proposal is the one already posted, or if the mediator
+            only asked questions.
         struck: The lines that were rejected because they misstate or expose somebody, copy confidential wording, or
             contradict the proposal's structured facts.
-        impossible: The lines that a twin has vetoed. The headline stands in if a veto names no line.
-        broken: The limits that the text breaks, as far as twins have told the mediator of them, and any budget that it
-            exceeds.
+        impossible: The lines that a twin has vetoed. For a veto that names no line, this has the proposal's headline.
+        broken: The people's limits that the proposal breaks, as far as twins have told the mediator of them, and any
+            budget that the proposal exceeds.
     """
 
     lines: Sequence[str] = ()
@@ -44,17 +45,21 @@ class Setback:
 class Briefing:
     """The mediator's whole input for writing a proposal.
 
-    It has no ratings of twins. Of people's private text, it has only what they wrote to the mediator themselves.
+    It includes no twin's ratings, and no private messages or files, except what people wrote to the mediator
+    themselves.
 
     Attributes:
         question: The room's question. Its `messages` are the public debate so far.
         project: The project's notes, conversation and earlier decisions.
-        free_times: If the question involves time, descriptions of when everybody, or else most, are free.
+        free_times: If the question involves a date, descriptions of when all participants are free or, failing that,
+            most.
         notes: By person ID, the confidential note: the profile entries that their twin has passed to the mediator. Only
             those marked `is_open` may be repeated to the group.
-        confided: By person ID, their private messages to the mediator, and its questions to them with any answers.
+        confided: By person ID, that person's private messages to the mediator, and the mediator's questions to them
+            with any answers.
         standing: The proposal that is currently posted, if any.
-        setback: Why the mediator's last text failed the twins' check, or why `standing` has become impossible.
+        setback: Why the mediator's last attempt was rejected, such as a leak or a veto, or why `standing` has become
+            impossible.
         may_ask: The IDs of the people to whom the mediator may put a private question.
         must_propose: The mediator must return a proposal. If False, it may return only questions, and wait.
         unchecked: Requirements in the question that code cannot check, so that the mediator has to observe them.
@@ -73,7 +78,7 @@ class Briefing:
     unchecked: Sequence[str] = ()
 
     def without_passages(self) -> "Briefing":
-        """Return a copy without the project's notes and conversation, for a retry after the LLM provider's refusal."""
+        """Return a copy without the project's notes and conversation, to retry a prompt that the LLM has refused."""
         return replace(self, project=self.project.replace(notes=(), conversation=()))
 
     def has_secret_of(self, person: str) -> bool:
@@ -109,8 +114,8 @@ class Mediator(Protocol):
         """
 
     async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        """Convert the text that a planner (an outside program) proposes to an `Option` that twins can judge.
+        """Convert `plan`, a proposal written by a planner (an outside program), to an `Option` for twins to judge.
 
-        The wording is kept. This adds its structured facts (meetings, costs, dishes and tasks), and the IDs of the
-        earlier decisions' lines that adopting it would cancel.
+        The option keeps the proposal's wording. It also has the structured facts (meetings, costs, dishes and tasks)
+        found in that wording, and the IDs of the earlier decisions that adopting it would cancel.
         """

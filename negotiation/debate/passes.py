@@ -77,8 +77,8 @@ log = logging.getLogger(__name__)
 def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
     """Build the room events that store twins' responses to a proposal. `responses` are by person ID.
 
-    Each twin gets an event for its verdicts. If it cited profile entries against the proposal, a second event adds
-    those to its confidential note for the mediator.
+    Each twin gets an event for its verdicts. If the twin cited profile entries against the proposal, a second event
+    adds these entries to the twin's confidential note for the mediator.
     """
     events: list[RoomEvent] = []
     for person, response in responses.items():
@@ -90,7 +90,7 @@ def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEve
 
 @dataclass(frozen=True)
 class Pass:
-    """Leads the twins and the mediator through one run of a debate: positions, replies, proposal, check, objections.
+    """One run of a debate: twins state positions and reply, the mediator proposes, and twins judge and object.
 
     Attributes:
         journal: The room's event stream.
@@ -98,8 +98,8 @@ class Pass:
         team: The group chat that delivers every public message, and gives the twins their turns.
         mediator: Writes the proposal.
         payer: The ID of the person whose LLM budget pays for all calls of the pass. None means the room's opener.
-        absent: Collects the people whose twins failed to check the mediator's text for leaks. The mediator then writes
-            without their confidential information.
+        absent: Collects the IDs of the people whose twins did not answer when asked to check the mediator's proposal
+            for leaks. The mediator then writes without these people's confidential information.
     """
 
     journal: RoomJournal
@@ -118,7 +118,7 @@ class Pass:
     def _question(self) -> RoomQuestion:
         """The room's question, with the project's context and the debate's messages attached, for a prompt.
 
-        A long debate is shortened, but keeps every message of a person that the mediator has yet to read.
+        In a long debate, some messages are left out, but never one that a person wrote and the mediator has yet to see.
         """
         debate = self._debate
         said = debate.history.conversation.messages
@@ -127,9 +127,11 @@ class Pass:
         return debate.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
-        """Run the debate once, store the start and end of that pass, and return how it ended.
+        """Run the debate once, from the twins' positions to a proposal, and return how this run (a pass) ended.
 
-        An LLM failure is returned as an outcome, and not raised.
+        The outcome is "done", "awaits_text" (a twin is still processing its person's messages or files),
+        "awaits_answers" (the mediator has asked people questions), or a kind of failure, such as "unavailable". An
+        `LlmError` becomes such an outcome, and is not raised. The start and end of the pass are stored as events.
 
         Raises:
             RoundSuperseded: New input, such as a withdrawn message, has made the pass obsolete.
@@ -147,12 +149,13 @@ class Pass:
     async def _negotiate(self) -> PassOutcome:
         """Collect the twins' positions and replies, then have the mediator propose, and revise after objections.
 
-        The mediator revises, up to `max_proposals` texts in all, while twins object or add to their confidential notes.
+        The mediator revises for as long as twins object or tell it of further profile entries, up to the room's
+        `max_proposals` in all.
 
         Returns:
-            "awaits_text" if a twin is still reading its person's text, "awaits_answers" if the mediator asked people
-            instead of proposing, "failed" if the new text failed the twins' check and an earlier proposal stays in
-            place, and otherwise "done".
+            "awaits_text" if a twin is still processing its person's messages or files. "awaits_answers" if the mediator
+            asked people questions instead of proposing. "failed" if the first new proposal was rejected for a leak or a
+            veto, and the proposal of an earlier run stays in place. Otherwise "done".
         """
         await self._post_positions()
         if self._is_reading():
@@ -161,20 +164,22 @@ class Pass:
 
         await self.journal.write(StepStarted(step="proposal"))
         for number in range(self._debate.config.max_proposals):
-            review = await self._propose()
-            if review.setback and number:  # A revision has failed the check, so keep this pass's earlier proposal.
+            checked = await self._propose()
+            if checked.setback and number:  # A revision has failed the check, so keep this pass's earlier proposal.
                 break
             # A failed text replaces an earlier pass's proposal only if that is impossible too, and the new text was
             # vetoed but not struck. A person's answer that it is possible after all could then unblock it.
-            if review.setback and self._debate.proposal and not (review.proposal and is_impossible(self._debate)):
+            if checked.setback and self._debate.proposal and not (checked.proposal and is_impossible(self._debate)):
                 return "failed"
-            known = {source for person in review.responses for source in self._debate.get_note(person)}
-            await self._publish(review)
-            if review.setback or review.proposal is None:
-                return "done" if review.setback else "awaits_answers"
+            known = {source for person in checked.responses for source in self._debate.get_note(person)}
+            await self._publish(checked)
+            if checked.setback or checked.proposal is None:
+                return "done" if checked.setback else "awaits_answers"
 
-            has_objections = await self._hear_objections(review.responses)
-            if not has_objections and all(known.issuperset(response.entries) for response in review.responses.values()):
+            has_objections = await self._hear_objections(checked.responses)
+            if not has_objections and all(
+                known.issuperset(response.entries) for response in checked.responses.values()
+            ):
                 break
         return "done"
 
@@ -183,10 +188,10 @@ class Pass:
     async def _post_positions(self) -> None:
         """Have each twin post its opening statement, and send the mediator its confidential note.
 
-        A twin is skipped if its statement and note from an earlier pass are still up to date.
+        A twin is skipped if its statement and note from an earlier run of the debate are still up to date.
 
         Raises:
-            LlmUnavailable: The LLM is down, or the budget is spent.
+            LlmUnavailable: The LLM is down, or the LLM budget is spent.
         """
         debate = self._debate
         due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
@@ -201,9 +206,9 @@ class Pass:
         require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 
     def _is_reading(self) -> bool:
-        """Return whether the debate should wait for a twin that is still reading a message or a few files.
+        """Return whether the debate should wait for a twin that is still learning from a message or a few files.
 
-        That text may change its person's position. A room that has been told to close does not wait.
+        What the twin learns may change its position. A room that has been told to close does not wait.
         """
         history = self.journal.history
         openings = history.conversation.openings
@@ -215,7 +220,8 @@ class Pass:
     async def _post_replies(self) -> None:
         """Give each twin one turn, in parallel, to reply to the other participants' opening statements.
 
-        A twin is skipped if it has had a turn since the latest of those. In a large room, nobody replies.
+        A twin is skipped if it has had a turn since the latest opening statement. If more than `MAX_SPEAKERS` twins are
+        allowed to reply, none does.
         """
         debate = self._debate
         speakers = list_speakers(debate.history, self.twins.list_present(debate.config.question.participants))
@@ -226,10 +232,11 @@ class Pass:
             await self.team.speak([], turns)
 
     async def _reply(self, person: str, heard: Sequence[Message]) -> list[Message]:
-        """Ask one person's twin to reply to the messages that it has `heard`, and return the posted reply, if any.
+        """Ask one person's twin to reply to the debate's messages (`heard`), post the reply, and return it in a list.
 
-        The profile entries that it adds to its confidential note are stored too, unless the person wrote that note
-        themselves. A reply is dropped unless it answers another participant's message.
+        The list is empty if the twin stays silent, has an error, or replies to anything but another participant's
+        message. The twin may also add profile entries to its confidential note for the mediator. These are stored,
+        unless the person has written that note themselves.
         """
         debate = self._debate
         noted = [source.id for source in debate.get_note(person)]
@@ -249,13 +256,14 @@ class Pass:
     # 3. The proposal, and 4. the check
 
     async def _propose(self) -> CheckedMove:
-        """Get the mediator's next text, checked by the twins, and retry without any input that makes this fail.
+        """Have the mediator write a proposal or private questions, and return them as checked for leaks and vetoes.
 
-        If a twin cannot check the text for leaks, the mediator writes again without that person's confidential
-        information. If the LLM provider refuses the prompt, the offending texts are found, recorded and left out.
+        Two problems lead to a retry with less input. If a twin does not answer the check, the mediator writes again
+        without the confidential information of that twin's person. If the LLM provider refuses the prompt, as a content
+        filter may, the messages or notes that cause the refusal are found, recorded and left out.
 
         Raises:
-            LlmError: The LLM failed for another reason, or no single text explains the refusal.
+            LlmError: The LLM failed for another reason, or no single message or note explains the refusal.
         """
         while True:
             try:
@@ -263,12 +271,12 @@ class Pass:
             except TwinsAbsent as failure:
                 self.absent.update(failure.people)
             except LlmRefusal:
-                refused = await self._find_refused(self._list_probed())
+                refused = await self._find_refused(self._list_prompt_texts())
                 if not refused:
                     raise
                 await self.journal.write(WordsRefused(ids=refused))
 
-    def _list_probed(self) -> list[Source]:
+    def _list_prompt_texts(self) -> list[Source]:
         """Return the texts that may have made the LLM provider refuse the mediator's prompt.
 
         These are the public messages, people's private messages to the mediator, and the twins' confidential notes.
@@ -291,29 +299,35 @@ class Pass:
         return first + second
 
     async def _write_checked(self) -> CheckedMove:
-        """Have the mediator write a text and the twins check it. If it fails, have it revised and checked once more.
+        """Have the mediator write a proposal or private questions, and the twins check them for leaks and vetoes.
 
-        No person sees the first attempt. The revision may fail too, and the result then has a `setback`, which says
-        why.
+        If the check rejects the first attempt, no person sees it, and the mediator revises it once. If the revision is
+        rejected too, it is returned with a `setback` that says why.
 
         Raises:
-            TwinsAbsent: The text may expose some people whose twins could not check it.
-            LlmError: The mediator failed, or the twins' LLM is unavailable.
+            TwinsAbsent: A twin did not answer, although the mediator had read confidential information of its person.
+            LlmError: The mediator's LLM call failed, or the twins' LLM is unavailable.
         """
-        briefing = await self._brief()
-        review = await self._check(briefing, await self.mediator.propose(briefing))
-        if review.setback is None:
-            return review
+        briefing = await self._build_briefing()
+        checked = await self._check(briefing, await self.mediator.propose(briefing))
+        if checked.setback is None:
+            return checked
 
-        briefing = await self._brief()
-        briefing = replace(briefing, setback=review.setback, must_propose=True)
+        briefing = await self._build_briefing()
+        briefing = replace(briefing, setback=checked.setback, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
 
     async def _check(self, briefing: Briefing, move: Move) -> CheckedMove:
-        """Have the twins check the mediator's `move` (its proposal and private questions), and return what passes.
+        """Have the twins check the mediator's `move` (proposal and private questions) for leaks and vetoes.
 
-        If it only repeats the posted proposal, and the twins' verdicts on that are current and have no veto, those
-        verdicts are reused, and no twin is called.
+        No twin is called if the move only repeats the proposal that is already posted, and the twins' verdicts on that
+        proposal are current and have no veto. Those verdicts are reused.
+
+        Args:
+            briefing: The input from which the mediator wrote the move.
+
+        Returns:
+            The parts of the move that may be shown, the twins' responses, and a `setback` if the move must be revised.
         """
         await self._stop_if_obsolete()
         debate = self._debate
@@ -323,27 +337,28 @@ class Pass:
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
             return CheckedMove(debate.proposal, (), debate.recall_responses(), None)
 
-        review = await review_move(debate, self.twins, briefing, move, self.absent)
-        if review.setback:
-            await self._learn_from_failure(move.proposal, review.responses)
-        return review
+        checked = await review_move(debate, self.twins, briefing, move, self.absent)
+        if checked.setback:
+            await self._learn_from_failure(move.proposal, checked.responses)
+        return checked
 
     async def _learn_from_failure(self, failed: Proposal | None, responses: Mapping[str, ResponseToDraft]) -> None:
-        """Store what is still useful from the twins' responses to a proposal that has failed their check.
+        """Store what is still useful in the twins' `responses` to a proposal that was rejected for a leak or a veto.
 
-        The profile entries that they cited against it join their notes, so that the mediator can avoid the conflict.
-        Their verdicts are stored only if the `failed` text makes the same decision as the proposal already posted.
+        The profile entries that a twin cited against the proposal are added to its confidential note, so that the
+        mediator can avoid the conflict. The verdicts are stored only if the rejected proposal (`failed`) makes the same
+        decision as the proposal already posted, since they then apply to that one too.
         """
         standing = self._debate.proposal
         is_standing = failed and standing and failed.resolution.id == standing.resolution.id
         events = build_check_events(responses)
         await self.journal.write(*(event for event in events if is_standing or isinstance(event, NoteExtended)))
 
-    async def _brief(self) -> Briefing:
+    async def _build_briefing(self) -> Briefing:
         """Gather the input for the mediator's prompt: the debate, the confidential notes and the project's context.
 
-        A person's note and private messages are left out if their twin is missing or has failed, since nobody could
-        check the mediator's text for leaks of them.
+        If a person's twin is missing or has not answered, that person's note and private messages are left out. Only
+        their twin could tell whether the mediator's proposal leaks that information.
         """
         await self._stop_if_obsolete()
         debate = self._debate
@@ -352,7 +367,7 @@ class Pass:
         now = self.journal.clock.now()
 
         checking = [person for person in self.twins.list_present(seated) if person not in self.absent]
-        noted = _list_noted(debate)
+        noted = _list_note_owners(debate)
         responses = debate.recall_responses().values()
         is_small = len(seated) <= MAX_SPEAKERS
         waits = debate.config.wait_for_people
@@ -373,7 +388,10 @@ class Pass:
         )
 
     async def _list_free_times(self, now: datetime) -> list[str]:
-        """Describe the times at which everybody, or else most, are free. Empty if the question involves no time."""
+        """Describe, for the mediator, the upcoming times at which all participants are free or, failing that, most.
+
+        Only the range of dates that the room's question is about is searched. Without such a range, the list is empty.
+        """
         debate = self._debate
         question = debate.config.question
         if question.period is None:
@@ -382,21 +400,22 @@ class Pass:
         busy = await self.twins.collect_busy_times(question.period, ends)
         return list_free_stretches(busy, question.period, now, question.zone)
 
-    async def _publish(self, review: CheckedMove) -> None:
-        """Store the outcome of the twins' check: the proposal, their verdicts, and the mediator's private questions.
+    async def _publish(self, checked: CheckedMove) -> None:
+        """Store the mediator's proposal and private questions, already checked for leaks, with the twins' verdicts.
 
-        A proposal that passed replaces the previous one, and is announced in the room. One that failed replaces it too,
-        but is marked as blocked and not announced. If there are only questions, the previous proposal stays.
+        An accepted proposal replaces the previous one, and is announced in the room. A rejected proposal (one with a
+        `setback`) also replaces the previous one, but is marked as blocked and not announced. If the mediator only
+        asked questions, the previous proposal stays.
         """
         await self._stop_if_obsolete()
-        is_blocked = review.setback is not None
+        is_blocked = checked.setback is not None
         events: list[RoomEvent] = []
-        if review.proposal or is_blocked:
-            events.append(ProposalMade(proposal=review.proposal, is_blocked=is_blocked))
-            events += build_check_events(review.responses)
-        if review.proposal and not is_blocked:
-            events += [MessageWritten(message=announce(review.proposal)), StepStarted(step="objections")]
-        events += [PersonAsked(question=asked) for asked in review.questions]
+        if checked.proposal or is_blocked:
+            events.append(ProposalMade(proposal=checked.proposal, is_blocked=is_blocked))
+            events += build_check_events(checked.responses)
+        if checked.proposal and not is_blocked:
+            events += [MessageWritten(message=announce(checked.proposal)), StepStarted(step="objections")]
+        events += [PersonAsked(question=asked) for asked in checked.questions]
         await self.journal.write(*events)
 
     # 5. Objections
@@ -404,8 +423,9 @@ class Pass:
     async def _hear_objections(self, responses: Mapping[str, ResponseToDraft]) -> bool:
         """Show the twins the posted proposal, let those against it object in public, and return whether any did.
 
-        A twin gets a turn only if its response cites profile entries that the group may hear. It gets none if its
-        person has agreed, or if either of them has already replied to this version.
+        `responses` are the twins' judgements of the proposal, by person ID. A twin may object only if its response
+        cites profile entries that the group may hear. It may not if its person has agreed, or if the twin or the person
+        has already replied to this version of the proposal.
         """
         debate = self._debate
         if debate.proposal is None:  # Somebody has just withdrawn words that the proposal may repeat, which hides it.
@@ -422,15 +442,19 @@ class Pass:
         return not self._list_objectors(post).isdisjoint(turns)
 
     def _list_objectors(self, post: Message) -> set[str]:
-        """Return the IDs of the people who have publicly replied to a proposal's `post`, in person or by their twin."""
+        """Return the IDs of the people who have replied to a proposal's announcement (`post`), or whose twins have."""
         return {said.person for said in self.journal.history.conversation.list_messages() if said.replies_to == post.id}
 
     async def _object(
         self, person: str, proposal: Proposal, entries: Sequence[Source], heard: Sequence[Message]
     ) -> list[Message]:
-        """Ask one person's twin to object to the proposal from these profile entries, and return what was posted.
+        """Ask one person's twin to object to the proposal, post the objection, and return it in a list.
 
-        The list is empty if the twin stays silent or fails.
+        The list is empty if the twin stays silent or has an error.
+
+        Args:
+            entries: The profile entries from which the twin may argue.
+            heard: The debate's messages so far.
         """
         question = self._question.replace(messages=heard)
         ids = [source.id for source in entries]
@@ -442,11 +466,11 @@ class Pass:
     # A planner's proposal
 
     async def _check_planner_text(self) -> PassOutcome:
-        """Run the pass for a proposal that a planner (an outside program) wrote, in place of the mediator.
+        """Have the twins judge a proposal that a planner (an outside program) wrote, post it, and return "done".
 
-        An LLM extracts the facts of a new text. The twins then judge it, and may object. They strike no lines, since
-        the planner has seen no confidential notes. If the planner asked for approval and no twin is against the
-        proposal, the room gets a deadline, which puts it to the people.
+        If the proposal is new, an LLM first extracts its meetings, costs, dishes and tasks. Twins may object to it, but
+        do not check it for leaks, since the planner has seen no confidential notes. If the planner asked for people's
+        approval and no twin is against the proposal, people are asked to answer it by a deadline.
         """
         debate = self._debate
         plan = debate.plan
@@ -479,9 +503,9 @@ class Pass:
     async def _stop_if_obsolete(self) -> None:
         """Read the room's new events, and raise `RoundSuperseded` if they make it wrong to go on with this debate.
 
-        There are three such cases. Words were withdrawn, which the mediator's text may repeat. A participant has left,
-        so their twin would no longer check the text for leaks. Or the room is closing, so people would not get to read
-        it.
+        There are three such cases. Somebody has withdrawn words, which the mediator's proposal may repeat. A
+        participant has left, so their twin would no longer check the proposal for leaks. Or the room is closing, so
+        people would not get to read the proposal.
         """
         await self.journal.catch_up()
         history = self.journal.history
@@ -492,10 +516,10 @@ class Pass:
 
 
 def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -> RoomQuestion:
-    """Return the question without the twins' guesses that their people have since corrected in private.
+    """Return a copy of `question` whose messages omit the twins' guesses that their people have since corrected.
 
-    A guess is a twin's labelled prediction of its person's answer. A corrected one stays visible in the room, but must
-    not mislead the mediator. Twins' replies to it are dropped too.
+    A guess is a message in which a twin predicts its person's answer. After a private correction, the guess stays
+    visible in the room, but must not mislead the mediator. Twins' replies to the guess are omitted too.
     """
     guesses = [said for said in question.messages if said.kind == "guess"]
     replaced = {guess.id for guess in guesses if conversation.find_open_guess(guess.person) is None}
@@ -504,10 +528,11 @@ def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -
 
 
 def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
-    """If a proposal makes the same decision as a version posted earlier, return that version with any new dissent.
+    """Return the earlier version of the proposal that makes the same decision as `proposal`, or else `proposal` itself.
 
-    People's agreements name only the decision (the `resolution`), so the explanation that they read beside it must not
-    change under them. A proposal with a new decision is returned unchanged.
+    A person's agreement refers only to the decision (the `resolution`), so the explanation that they read beside it
+    must not change afterwards. Only the `dissent`, the section on what speaks against the decision, is taken from the
+    new proposal, if that has one.
     """
     for version in reversed(debate.versions):
         if version.resolution.id == proposal.resolution.id:
@@ -515,11 +540,11 @@ def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
     return proposal
 
 
-def _list_noted(debate: Debate) -> list[str]:
+def _list_note_owners(debate: Debate) -> list[str]:
     """Return the IDs of the people whose confidential notes go into the mediator's prompt.
 
-    With up to `MAX_HEARD` participants, that is everybody. In a larger room, it is a random sample, up to `MAX_HEARD`
-    people whose twins oppose the proposal, and all who wrote their note themselves.
+    With up to `MAX_HEARD` participants, everybody is listed. In a larger room, three groups are: a random sample, up to
+    `MAX_HEARD` people whose twins oppose the proposal, and all who wrote their note themselves.
     """
     drawn = draw_heard(debate.history)
     opposed = [person for person, verdict in debate.verdicts.items() if verdict.is_against or verdict.vetoes]

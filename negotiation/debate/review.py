@@ -34,9 +34,10 @@ _SHORT_ANSWER_WORDS = 12
 
 
 class TwinsAbsent(Exception):
-    """The twins of these `people` failed to check a text for leaks, although the mediator had read their secrets.
+    """Raised if the twins of these `people` did not answer when asked to check the mediator's proposal for leaks.
 
-    The text must be discarded, and written again without those people's confidential information.
+    The mediator had read these people's confidential information. So its proposal and private questions must be
+    discarded, and written again without that information.
     """
 
     def __init__(self, people: Collection[str]) -> None:
@@ -45,14 +46,14 @@ class TwinsAbsent(Exception):
 
 @dataclass(frozen=True)
 class CheckedMove:
-    """What remains of the mediator's proposal and private questions after the twins and code have checked them.
+    """The mediator's proposal and private questions, after twins and code have checked them for leaks and vetoes.
 
     Attributes:
-        proposal: The proposal, without the lines of its explanation that were struck (rejected). None if the mediator
-            proposed nothing, or a line of the decision itself was struck.
+        proposal: The proposal, without any lines of its explanation that were struck (rejected as a leak or as untrue).
+            None if the mediator proposed nothing, or if a line of the decision itself was struck.
         questions: The private questions to people that were neither struck nor asked before.
         responses: Each twin's response, with its verdicts, by person ID.
-        setback: Why the text failed, so that the mediator has to revise it. None if it passed.
+        setback: Why the mediator has to revise its output, such as a veto. None if the output was accepted.
     """
 
     proposal: Proposal | None
@@ -66,7 +67,8 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
     Args:
         questions: What the mediator wants to ask people other than this twin's own person.
-        may_strike: Let the twin reject lines that misstate or expose its person, as no person has seen them yet.
+        may_strike: Let the twin reject lines that misstate or expose its person. Set this only while no person has seen
+            the proposal.
     """
     if proposal is None:
         return DraftToJudge(words=tuple(questions), is_proposal=True, may_strike=may_strike)
@@ -76,11 +78,13 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
-    """Ask one person's twin to judge a draft, and return its response without storing it.
+    """Ask one person's twin to judge `draft`, a proposal or private questions, and return its response unstored.
 
-    The draft is extended with what the person has told the mediator in private and, if the twin may strike lines, with
-    its own confidential notes, so that it can recognise a leak. If the twin fails, the response has `llm_failure` set
-    and keeps any earlier verdict on the same decision, so that no veto is lost.
+    The twin also gets what its person has told the mediator in private. If `draft.may_strike`, it gets its own
+    confidential note to the mediator too, so that it can recognise a leak.
+
+    If the call to the twin ends in an error, the response has `llm_failure` set. It then repeats the twin's earlier
+    verdict on the same decision, if there is one, so that no veto is lost.
     """
     heard = debate.list_heard(person) if draft.may_strike else ()
     draft = draft.replace(confided=list_told(debate, person), heard=heard)
@@ -114,15 +118,16 @@ def require_llm(failures: Iterable[LlmFailure | None]) -> None:
 async def _ask_all(
     debate: Debate, twins: Panel, briefing: Briefing, drafts: Mapping[str, DraftToJudge]
 ) -> dict[str, ResponseToDraft]:
-    """Have the twins judge their `drafts` in parallel, and return their responses. Both are by person ID.
+    """Have each twin judge its draft of the mediator's output, in parallel. Drafts and responses are by person ID.
 
     Raises:
-        LlmUnavailable: The LLM is down, or the budget is spent.
-        TwinsAbsent: A twin failed twice, and the mediator's input (`briefing`) had secrets of its person.
+        LlmUnavailable: The LLM is down, or the LLM budget is spent.
+        TwinsAbsent: A twin's call ended in an error twice, so it could not check for leaks, although the mediator's
+            input (`briefing`) had confidential information of its person.
     """
 
     async def ask(person: str) -> ResponseToDraft:
-        """Ask one twin to judge its draft. Retry once after a failure that is no outage or spent budget."""
+        """Ask one person's twin to judge its draft. Retry once after any error but an LLM outage or a spent budget."""
         response = await ask_for_check(debate, twins, person, drafts[person])
         if response.check.llm_failure == "failed":  # A retry is cheaper than a new text that all must check.
             return await ask_for_check(debate, twins, person, drafts[person])
@@ -142,17 +147,20 @@ async def review_move(
     """Check the mediator's proposal and private questions for leaks and vetoes, and return what may be shown.
 
     Each twin judges the proposal, and strikes (rejects) lines that misstate or expose its person. Code then strikes
-    lines that copy confidential wording. Struck questions and struck lines of the explanation are dropped. The result
-    has a `setback`, the reason to revise, if the decision itself is struck or impossible, or if nothing is left.
+    lines that copy confidential wording. Struck questions and struck lines of the explanation are dropped.
+
+    The result has a `setback`, which tells the mediator what to revise, in three cases: a line of the decision itself
+    is struck, a veto or a budget rules the decision out, or there is neither a proposal nor a question left.
 
     Args:
         briefing: The input from which the mediator wrote.
         move: The mediator's output.
-        absent: The IDs of the people whose limits the setback must not reveal to the mediator.
+        absent: The IDs of the people whose twins did not answer an earlier check. The setback names none of their
+            limits.
 
     Raises:
-        LlmUnavailable: The LLM is down, or the budget is spent.
-        TwinsAbsent: A twin could not check the text, although the mediator had read secrets of its person.
+        LlmUnavailable: The LLM is down, or the LLM budget is spent.
+        TwinsAbsent: A twin did not answer, although the mediator had read confidential information of its person.
     """
     question = briefing.question
     drafts = {}
@@ -199,9 +207,13 @@ def find_setback(
 ) -> Setback | None:
     """Return feedback for the mediator on why a proposal is impossible, or None if no veto or budget rules it out.
 
-    The feedback lists the vetoed lines, any exceeded budget, and the broken limits that twins have passed on to the
-    mediator. For any other limit, and for all limits of the `absent` people, the mediator learns only which line is
-    impossible, and neither why nor for whom.
+    The feedback lists the proposal's vetoed lines, and any budget that it exceeds. The limit behind a veto is named
+    only if the twin has passed that limit to the mediator. Otherwise the mediator learns neither why a line is
+    impossible, nor for whom.
+
+    Args:
+        responses: The twins' judgements of the proposal.
+        absent: The IDs of the people whose limits must not be named in any case.
     """
     lines = dict(enumerate(debate.config.question.list_lines(proposal.resolution), 1))
     numbers: set[int] = set()
@@ -222,7 +234,10 @@ def find_setback(
 
 
 def _word_question(asked: PrivateQuestion) -> str:
-    """Return the mediator's private question as one line, with any sentence that it asks permission to share."""
+    """Return the text of the mediator's private question to a person as one line.
+
+    If the question asks for permission to tell the group a sentence, that sentence is appended.
+    """
     return " ".join(f"{asked.text} {asked.sentence}".split())
 
 
@@ -244,13 +259,14 @@ def _remove_lines(markdown: str, struck: Collection[str]) -> str:
 def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reader: str | None = None) -> list[str]:
     """Return those of the mediator's `lines` that copy wording from a confidential note or a private message.
 
-    A line copies a text if it has six of its words in a row, or all of a shorter profile entry. These do not count:
+    A line is a copy if it shares six consecutive words with such a text, or contains the whole of a profile entry of
+    two to five words. These do not count:
 
-    - Words that are public anyway, such as those of the question, the debate or an earlier proposal.
-    - A short answer to the mediator's own question, and anything under six words that a person typed.
+    - Words that are public anyway, such as those of the room's question, the debate or an earlier proposal.
+    - An answer of up to twelve words to the mediator's own question, and anything under six words that a person typed.
     - A hard limit on food or access, unless the line names its person. With "No peanuts" in Ana's note, "No peanuts in
       any dish" passes, but "No peanuts, for Ana" does not.
-    - The secrets of the `reader`, the one person who will see the lines, if there is one.
+    - The note and messages of `reader`. Pass this person ID if the lines will be shown to that person alone.
     """
     question = briefing.question
     project = briefing.project
@@ -278,7 +294,9 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
     public = normalise_text(" ".join(known))
     copied = []
     for line in lines:
-        texts = [source.text for who, source in secrets if not source.is_safety_rule or _names(line, question, who)]
+        texts = [
+            source.text for who, source in secrets if not source.is_safety_rule or _mentions_person(line, question, who)
+        ]
         phrases = [phrase for text in texts for phrase in _list_phrases(text) if phrase not in public]
         words = normalise_text(line)
         if any(phrase in words for phrase in phrases):
@@ -286,8 +304,11 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
     return copied
 
 
-def _names(line: str, question: RoomQuestion, person: str) -> bool:
-    """Return whether a line mentions a person: one of its words starts with a part of their name, as "Ana's" does."""
+def _mentions_person(line: str, question: RoomQuestion, person: str) -> bool:
+    """Return whether a word in `line` starts with a part of the person's name, as "Ana's" does for Ana Silva.
+
+    `person` is an ID, and `question` supplies the name.
+    """
     parts = tuple(split_words(question.get_name(person)))
     return any(word.startswith(parts) for word in split_words(line))
 

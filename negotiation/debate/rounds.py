@@ -45,8 +45,7 @@ class DebateRound:
         twins: Calls the participants' twins, with time limits.
         members: The IDs of the people who have access to the room.
         chat: Builds the group chat in which twins take turns.
-        mediator: Writes the proposals. None if the server no longer has an LLM, and every attempt to propose then
-            fails.
+        mediator: Writes the proposals. None if the server no longer has an LLM, in which case no new proposal is made.
     """
 
     journal: RoomJournal
@@ -90,8 +89,8 @@ class DebateRound:
     async def _hold_passes(self) -> None:
         """Hold passes (runs of the debate, in which the mediator proposes) for as long as one is due.
 
-        That is usually one at most. But a pass is charged to the LLM budget of the person who caused it, and if that is
-        spent, another may follow for somebody else's input.
+        Usually at most one pass is due. But a pass is charged to the LLM budget of the person whose input caused it. If
+        their budget is spent, a second pass may follow, charged to somebody else who has given input.
         """
         while is_pass_due(self._debate):
             config = self._debate.config
@@ -108,7 +107,8 @@ class DebateRound:
     async def _check_changed(self) -> None:
         """Get a new verdict on the proposal from each twin whose person's profile has changed since its last one.
 
-        A twin whose verdict is missing or has failed is asked too. Each call is charged to its person's LLM budget.
+        A twin is also asked if it has no verdict yet, or its last attempt ended in an error. Each call is charged to
+        its person's LLM budget.
         """
         debate = self._debate
         changed = filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders))
@@ -128,7 +128,10 @@ class DebateRound:
             return
 
         async def ask(person: str) -> None:
-            """Get one twin's new verdict and store it, unless its person had to pay and their LLM budget is spent."""
+            """Ask one person's twin to judge the proposal again, and store the verdict.
+
+            Nothing is stored if the call is charged to that person (`each_pays`), and their LLM budget is spent.
+            """
             with charge_to(person if each_pays else None):
                 response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
             if not (each_pays and response.check.llm_failure == "over_budget"):
@@ -150,10 +153,11 @@ class DebateRound:
         return debate.checked is not None and await self.twins.is_outdated(person, debate.get_check(person))
 
     def _count(self) -> RoundEnd:
-        """Count the debate as it stands, and return the result with the reason to close the room, if there is one.
+        """Count who is for and against the proposal now, and return the result with any reason to close the room.
 
-        If the room closes and the proposal wins, the result adopts it. The return value then also lists who answered,
-        who agreed in person and whose twins agreed for them, and what twins should learn from that. Nothing is stored.
+        If the room closes and the proposal wins, the result marks the proposal as adopted. The return value then also
+        lists who answered, who agreed in person, and whose twins agreed for them. For each person who agreed, it has a
+        record from which their twin learns. Nothing is stored.
         """
         debate = self._debate
         result = count_debate(debate, self.members)
@@ -174,10 +178,11 @@ class DebateRound:
         return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed, settled)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
-        """Return why the room closes now, or None if it stays open.
+        """Return why the room closes now, given the `result` of the latest count, or None if the room stays open.
 
-        The organiser and the deadline can close it at any stage. It does not close by itself while the mediator is due
-        to respond to new input, or while a planner (an outside program) has yet to put its proposal to the people.
+        The organiser and the deadline can close the room at any stage. Agreement among people or twins closes it too,
+        except while the mediator has yet to respond to new input, or the proposal of a planner (an outside program) has
+        so far been shown only to twins.
         """
         reason = find_close_reason(debate.history, result, has_all_answers=is_agreed(debate, self.members))
         if reason in ("twins", "answered") and (debate.config.is_under_review or find_next_pass(debate)):

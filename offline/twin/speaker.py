@@ -29,10 +29,10 @@ class OfflineSpeaker(Speaker):
 
     @override
     async def _open_debate(self, opening: Opening) -> Opening:
-        return opening.replace(position=await self._state_plainly())
+        return opening.replace(position=await self._assemble_statement())
 
     @override
-    async def _list_bearing(self) -> list[ProfileEntry]:
+    async def _list_relevant_entries(self) -> list[ProfileEntry]:
         question = self.question
         subjects = [subject for listed in question.lists for subject in list_subjects(question, listed)]
         rated = set()
@@ -46,7 +46,7 @@ class OfflineSpeaker(Speaker):
         return sorted(entries, key=lambda entry: entry.id not in rated)
 
     @override
-    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+    async def _keep_safe_to_say(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         return list(entries)
 
     @override

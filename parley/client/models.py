@@ -623,7 +623,7 @@ class DisclosedWords(Model):
 
 
 class DisclosureOut(Model):
-    """How a twin represents its person in a project, and who may hear which of their entries there."""
+    """Whether a person's twin may speak in a project, and who may hear each profile entry there."""
 
     project: str
     mode: Literal["speak_for_me", "only_vote", "settle_for_me"]

@@ -38,7 +38,7 @@ class Breach(Value):
 
     Attributes:
         evidence_id: The journal ID of the limit, such as an allergy or a budget, or of the appointment.
-        kind: What sort of limit it is.
+        kind: What the limit is about, such as "time", "money" or "food".
         lines: The option's lines that cause the conflict, numbered from 1 as in `Option.list_lines`.
     """
 
@@ -50,15 +50,16 @@ class Breach(Value):
 class Verdict(Value):
     """A twin's judgement of one option for its person: a rating, and whether the option is possible for them.
 
-    Rooms count verdicts, but show each only to the person whom it is about.
+    A room (one group decision) counts verdicts, but shows each only to the person whom it is about.
 
     Attributes:
         option: The option's ID.
         rating: From 0 (worst) to 5 (best). None if the twin knows nothing relevant to the option.
         vetoes: The conflicts that make the option impossible for the person. One veto rules it out for the group.
         doubts: The conflicts that are not certain, so that the person has to be asked.
-        supporting: The journal IDs of the profile entries, earlier choices and texts that speak for the option.
-        against: The journal IDs of those that speak against it.
+        supporting: The journal IDs of the person's profile entries, earlier choices and messages or documents that
+            speak for the option.
+        against: The journal IDs of the same kinds of evidence against the option.
         misses: The option's meetings, numbered from 1, that the person cannot attend, if their attendance is optional.
             Such a clash is no veto.
         is_skipped: The person cannot have this option, but does not veto it, because several options win and they can
@@ -81,17 +82,17 @@ class Verdict(Value):
 
     @property
     def limits(self) -> tuple[str, ...]:
-        """The sorted journal IDs of the hard limits and appointments that the vetoes and doubts cite."""
+        """The sorted IDs of the person's hard limits and appointments that rule out the option, or may do so."""
         return tuple(sorted({breach.evidence_id for breach in (*self.vetoes, *self.doubts)}))
 
     @property
     def counted_rating(self) -> float:
-        """The rating to use in a count: `rating`, or the neutral 2.5 if that is unknown."""
+        """The rating to use when a poll is counted: `rating` (0 to 5), or the neutral 2.5 if the twin gave none."""
         return NO_OPINION if self.rating is None else self.rating
 
     @property
     def expected_score(self) -> float | None:
-        """The score from 0 to 5 that the person is predicted to give: 0 after a veto, else `rating`, or None."""
+        """The score (0 to 5) that the person is predicted to give: 0 after a veto, else `rating`. None if unknown."""
         return 0.0 if self.vetoes else self.rating
 
     @property
@@ -133,26 +134,27 @@ class TwinVerdicts(Value):
     """One twin's verdicts on a set of options, with markers of what the twin knew when it judged.
 
     A room stores this object, in fields and variables named `check`, and uses the markers to tell when it must ask the
-    twin again. What a room gets has IDs, numbers and hashes, but none of the person's words.
+    twin again. The room's copy has IDs, numbers and hashes, but none of the person's words.
 
     Attributes:
         workload: How much work the person can take on. Set only if an option has an unassigned task.
         limits_version: The result of `Twin.digest_limits` just before judging. If that hash has changed, the room asks
             for new verdicts before it closes.
-        limits_digest: A hash of the limits that the person has stated, without appointments. If it differs from
-            `Opening.limits_digest`, the twin's confidential note to the mediator is out of date.
+        limits_digest: A hash of the limits that the person has stated, without appointments. If it differs from the
+            hash stored with the twin's opening statement, the twin's confidential note to the mediator is out of date.
         may_speak: The person lets the twin speak in this project, and not only vote.
-        settles: The twin is allowed and sure enough to agree to the debate's proposal on its person's behalf. The room
-            ignores this if the person takes part themselves.
+        settles: The twin agrees to the debate's proposal on its person's behalf, because it has their permission and is
+            sure enough. The room ignores this if the person takes part themselves.
         known_limits: A short hash of each limit that the twin knew, and of each appointment that it cited. After the
-            decision, only those not listed here are reported as new conflicts.
-        booking_version: The position in the twin's event stream of the last booking (time or work reserved by a
-            decision) that it knew, or 0.
+            decision, only a limit or appointment that is not listed here is reported as a new conflict.
+        booking_version: The position, in the twin's event stream, of the latest booking (time or work reserved by a
+            decision) when the twin judged. 0 if there was none.
         plan_version: The version of the project's plan, its list of decisions, that the twin was shown.
-        has_unread: Some of the person's text has not been read into the profile, and may state a relevant limit.
-        is_reading: The twin was still reading its person's messages or files.
-        awaits_text: The text being read includes a message or a few files, so the room waits for it. A room does not
-            wait for a long history.
+        has_unread: Some of the person's messages or files have not been turned into profile entries, and may state a
+            relevant limit.
+        is_reading: The twin was still extracting profile entries from its person's messages or files.
+        awaits_text: The room should wait for that extraction, because it includes a message or a few files. A room does
+            not wait for the import of a long history.
         llm_failure: Set if the LLM gave no answer, so that only code has checked the options' facts. A room also sets
             it if the twin did not answer at all.
     """
@@ -181,18 +183,18 @@ class DraftToJudge(Value):
     """The material that a twin is asked to judge: a poll's options, or a debate's proposal with its explanation.
 
     Attributes:
-        options: The options that each get a verdict. In a debate, that is the proposal's resolution (the text that
+        options: The options that each get a verdict. In a debate, this is the proposal's resolution (the part that
             people agree to), or nothing if the mediator only asks questions.
         words: Further lines, which are not rated: the proposal's explanation, followed by the private questions that
             the mediator wants to ask other members.
-        is_proposal: The draft comes from a debate, so the response may tell the mediator what speaks against it.
-        may_strike: The twin may strike (reject) lines that misstate or expose its person. True for a text that the
-            mediator wrote with access to confidential notes, and that no person has seen yet.
-        picks: The labels of the question's listed options that the proposal chooses.
-        diff: If a planner (an outside program) wrote the proposal, the detailed change that it summarises.
+        is_proposal: The draft comes from a debate, so the twin may tell the mediator why it is against the proposal.
+        may_strike: The twin may strike (reject) lines that misstate or expose its person. True if the mediator wrote
+            the draft with access to confidential notes, and no person has seen the draft yet.
+        picks: If the room's question lists options, the labels of those that the proposal chooses.
+        diff: If a planner (an outside program) wrote the proposal, the detailed change that the proposal summarises.
         confided: What the twin's own person has written privately to the mediator in this room.
         heard: The profile entries that this twin has passed to the mediator in this room, worded as the mediator got
-            them, so that the twin can spot a leak. Some may be out of date.
+            them, so that the twin can spot a leak.
     """
 
     options: tuple[Option, ...] = ()
@@ -206,14 +208,15 @@ class DraftToJudge(Value):
 
 
 class ResponseToDraft(Value):
-    """A twin's answer to a `DraftToJudge`: its verdicts, the lines that it rejects, and its grounds for objecting.
+    """A twin's response to a request to judge options: its verdicts, the lines that it rejects, and why it objects.
 
     Attributes:
-        check: The verdicts.
-        struck: The lines that misstate or expose the twin's person, and must not be published. They are numbered from
-            1, through the options' lines and then the draft's `words`.
-        entries: If the twin vetoes a debate's proposal or is against it, the profile entries behind that, as far as the
-            mediator may read them. A public objection may use only those marked `is_open`.
+        check: The twin's verdict on each option.
+        struck: The numbers of the lines that misstate or expose the twin's person, and must not be published. Numbering
+            starts at 1 with the lines of the options, and continues through the proposal's explanation and the
+            mediator's private questions (`DraftToJudge.words`).
+        entries: If the twin vetoes a debate's proposal or rates it below 2, the profile entries that caused this,
+            except any that the mediator may not hear. Only entries marked `is_open` may be repeated to the group.
     """
 
     check: TwinVerdicts

@@ -50,7 +50,7 @@ _BY_MODE = {"only_vote": Reach.NOBODY, "speak_for_me": Reach.POSTED, "settle_for
 
 
 class DisclosureOut(Value):
-    """How a twin represents its person in a project, and who may hear which of their entries there."""
+    """Whether a person's twin may speak in a project, and who may hear each profile entry there."""
 
     project: str
     mode: SpeakingMode
@@ -63,25 +63,29 @@ class DisclosureOut(Value):
 class DisclosurePolicy:
     """Decides which of a person's profile entries their twin may use in one project or room, and who may hear each.
 
+    An entry's *source* is a file, or what the person told the twin directly. To *release* a source is to let the twin
+    speak from it in a project. The person's *mode* says whether the twin only votes, also speaks, or also agrees on
+    their behalf.
+
     Build a new policy for each request, since it caches what it computes.
 
     Args:
         fold: The twin's state, computed from the person's events.
         project: The project's ID.
         is_guest: The person is not a member of the project. Their twin only votes until they choose a mode.
-        default_mode: The mode (only vote, speak, or also agree for the person) to assume for a member who has not
-            chosen one. Without it, their twin only votes until they choose, or release a source to this project. What
-            they told the twin directly is released by having a mode, and not by releasing a file.
+        default_mode: The mode for a member who has not chosen one. With None, their twin only votes until they choose a
+            mode or release a source to this project.
         releases_all: Treat every source, files included, as released unless the person has refused that.
         question: The question of the room in which the twin takes part, if any.
-        occasions: For each occasion to which an entry is limited, such as "lunch", whether an LLM found that the
-            question is about it.
+        occasions: Some entries hold only for an occasion, such as "lunch". For each such occasion, this says whether
+            the room's question is about it.
 
     Attributes:
         mode: The mode that applies in this project.
         whole: The person's whole profile, including the entries that they marked "do not use".
-        position: How far the person's event stream had been read when the policy was built.
-        may_repeat_posts: The twin may quote the person's posts to the project: it may speak, and no guest can read.
+        position: The position of the last event in `fold` when the policy was built.
+        may_repeat_posts: The twin may quote what the person has posted to the project. False if the twin may only vote,
+            or the room admits guests.
         posts: Relevant paragraphs that the person has posted to the project. Empty until the twin fills it.
         conversation: Other members' messages about the room's question. Empty until the twin fills it.
     """
@@ -129,8 +133,9 @@ class DisclosurePolicy:
     def profile(self) -> Profile:
         """The part of the person's profile by which the twin judges options in this project or room.
 
-        It omits entries marked "do not use", entries for other projects or occasions, secret votes, and the room's own
-        bookings. Each entry's `audience` is set to the one that it has here.
+        It omits entries marked "do not use", entries for other projects or occasions, secret votes, and the time and
+        work that this room's own decision has reserved. Each entry's `audience` (who may hear it) is narrowed by
+        `find_audience`.
 
         It still includes private entries, so never write text for other people from it. Use `list_entries` for that.
         """
@@ -159,7 +164,10 @@ class DisclosurePolicy:
         return build_style_prompt(self.whole, self._fold.writing.measure())
 
     def select(self, profile: Profile) -> Profile:
-        """Return `profile` with the entries that apply to this project and, in a room, to its question."""
+        """Return a copy of `profile` without the entries that hold only in other projects.
+
+        In a room, entries for an occasion that the room's question is not about, such as "lunch", are left out too.
+        """
         if self._question is None:
             return select_for_project(profile, self.project, self._fold.state.read_at)
         return select_for_question(profile, self._question, self._occasions)
@@ -167,15 +175,16 @@ class DisclosurePolicy:
     def find_audience(self, entry: ProfileEntry) -> Audience:
         """Return who may hear a profile entry in this project or room: "group", "mediator" or only "self".
 
-        The result is never wider than the entry's own `audience`. The first rule that fits decides:
+        "self" means nobody but the person. The result is never wider than the entry's own `audience`, and depends on
+        where the entry comes from. The first case that fits decides:
 
-        - An entry from a private source that the person has released to this project keeps its audience.
-        - So does one from a post or file given to this project, unless guests can read the room.
-        - Nobody hears a comment that was meant for one room or its mediator, outside that room's project.
-        - Nobody hears an entry from any other post or shared file, unless it is a hard limit.
-        - All that remains reaches at most the mediator. So "No meetings on Fridays" from an unreleased diary can shape
-          a proposal, but is not said aloud. A `group` entry that is a personal fact, a relationship, knowledge or an
-          offer reaches nobody, because it cannot be worded without its details.
+        - A file or chat that the person lets the twin speak from in this project: the entry's own audience.
+        - A post or file shared with this project, unless the room admits guests: the entry's own audience.
+        - A comment meant only for a room, or its mediator, in another project: "self".
+        - Any other post or shared file, unless the entry is a hard limit or such a comment in this project: "self".
+        - Anything else: at most "mediator". So "No meetings on Fridays" from a private diary can shape a proposal, but
+          is not said aloud. A personal fact, relationship, piece of knowledge or offer that was meant for the group
+          gets "self" instead, because it cannot be reworded without its details.
         """
         if self.is_released(entry):
             return entry.audience
@@ -190,9 +199,10 @@ class DisclosurePolicy:
         return "self" if isinstance(entry.value, PersonalFact | Relationship | Knowledge | Offer) else "mediator"
 
     def is_released(self, entry: ProfileEntry) -> bool:
-        """Return whether the person lets their twin speak here from the entry's private source, such as an upload.
+        """Return whether the person lets their twin speak in this project from the source of a profile entry.
 
-        It is False for an entry from a post, whose source is not private: see `find_audience`.
+        The source is a file, or what the person told the twin directly. An entry from a post to a project has no such
+        source, and gives False. `find_audience` has separate rules for posts.
         """
         if entry.is_from_post:
             return False
@@ -200,22 +210,28 @@ class DisclosurePolicy:
         key = entry.id if entry.id in self._sources.choices else entry.file
         if key not in self._released:
             choices = self._sources.find_choices(entry.id, entry.file)
-            self._released[key] = self._allows(choices, is_told=entry.file is None)
+            self._released[key] = self._is_released_by(choices, is_told=entry.file is None)
         return self._released[key]
 
     def is_source_released(self, source: str) -> bool:
-        """Return whether the twin may speak here from a source, such as an upload, that has no profile entries yet."""
-        return self._allows(self._sources.choices.get(source, {}), is_told=source == TOLD)
+        """Return whether the person lets their twin speak in this project from a source, such as an uploaded file.
 
-    def _allows(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
-        """Return whether a source, such as an upload, is released: the twin may speak from it in this project.
+        Unlike `is_released`, this takes the source's ID, so it works before any profile entry has come from the source.
+        """
+        return self._is_released_by(self._sources.choices.get(source, {}), is_told=source == TOLD)
 
-        Without a choice for this project, a source is not released, with two exceptions: `releases_all` is set, or the
-        source `is_told` and the person has a mode for this project. A guest's release of a file holds only in the rooms
-        that it names.
+    def _is_released_by(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
+        """Return whether the twin may speak in this project from a source, given the person's `choices` about it.
+
+        If the person has made a choice for this project, that decides. A permission for a file holds only in the rooms
+        that it names, if it names any or the person is a guest.
+
+        Without a choice, the result is False, with two exceptions: the policy was built with `releases_all`, or the
+        source `is_told` and the twin's mode in this project (vote, speak or agree) was set, by the person or by a
+        default.
 
         Args:
-            choices: The person's decision to release the source or not, by project ID.
+            choices: By project ID, whether the person has allowed or refused the use of the source.
             is_told: The source is what the person told the twin directly, and not a file.
         """
         choice = choices.get(self.project)
@@ -226,9 +242,10 @@ class DisclosurePolicy:
         return choice.is_released and self._question is not None and self._question.room in choice.rooms
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
-        """Return whether the person has forbidden their twin to speak in this project from an entry's source.
+        """Return whether the person has forbidden their twin to speak in this project from a profile entry's source.
 
-        It is False if they have made no choice, or have shared that entry or its `file` with the project anyway.
+        The source is `file`, or with None what the person told the twin directly. The result is False if the person has
+        made no choice, or has shared the entry or the file with the project themselves.
         """
         choice = self._sources.find_choices(entry_id, file).get(self.project)
         is_shared = self._fold.state.projects.get(entry_id) == self.project
@@ -254,70 +271,75 @@ class DisclosurePolicy:
         return entry if audience == entry.audience else _make_copier(self.whole)(entry.id, audience)
 
     def list_entries(self, audience: Audience) -> list[ProfileEntry]:
-        """Return the valid profile entries whose audience here is exactly `audience`, oldest first.
+        """Return the current profile entries whose audience (who may hear them) here is `audience`, oldest first.
 
-        Show that audience only an entry's `wording`: its `quote` and `reason` are the person's raw text. The person's
-        mode is ignored, so the caller must check that the twin may speak at all.
+        The audience must match exactly: "mediator" does not return the "group" entries. Pass on only an entry's
+        `wording`, since its `quote` and `reason` are the person's raw text. The caller must also check `mode`: entries
+        are returned even if the twin may only vote.
 
-        Two kinds are left out. One is an entry so old that it may no longer be true. The other is a newly imported
-        entry that has yet to be compared with the rest of the profile, unless it is an allergy or an access need.
+        Entries so old that they may no longer be true are left out. So are newly imported entries, until they have been
+        checked for contradictions with the rest of the profile, except allergies and access needs.
         """
         ready = [entry for entry in self._standing if entry.is_vital or entry.id not in self._held]
-        return self._select_heard(ready, audience)
+        return self._word_for_audience(ready, audience)
 
-    def _select_heard(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
-        """Return the entries in `standing` that have this audience, each with the wording that the audience may get.
+    def _word_for_audience(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
+        """Return the profile entries in `standing` whose audience is `audience`, worded as that audience may hear them.
 
-        An entry whose source is not released gets a plain wording without reasons, and one from a post gets the post's
-        own words. Entries so old that they may no longer be true are dropped. Of several with the same wording, the
-        newest is kept.
+        If the twin lacks permission to speak from an entry's source, code rewords the entry without the person's
+        reasons. For the "group", an entry from a post is worded as the person typed it. Entries so old that they may no
+        longer be true are dropped. Of several entries with the same wording, the newest is kept.
         """
         heard = [entry for entry in standing if entry.audience == audience and entry.doubt != "age"]
-        entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
+        entries = [self._reword_plainly(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
         distinct = [entry for entry in entries if newest[entry.wording] is entry]
         return list(filter(None, map(self._quote_post, distinct))) if audience == "group" else distinct
 
     def _quote_post(self, entry: ProfileEntry) -> ProfileEntry | None:
-        """If an entry comes from a post to the project, return it with the person's typed words as its wording.
+        """If a profile entry comes from a post to a project, return it with the person's typed words as its wording.
 
-        The LLM's wording is not used, because the LLM also read other people's messages, which could have steered it.
-        If the typed words include a withheld sentence, a hard limit gets a plain wording from code, and anything else
-        gives None. An entry that is not from such a post is returned unchanged.
+        An entry's usual wording comes from an LLM that also read other people's posts, which could have steered it.
+
+        If the typed words include a sentence that must not be quoted (see `withheld`), the result is None, except that
+        a hard limit is returned with a wording generated by code. An entry that is not from a post is returned
+        unchanged.
         """
         if entry.source_file != CONVERSATION:
             return entry
         if remove_withheld(entry.quote, self.withheld) == entry.quote:
             return entry.replace(wording=entry.quote)
-        return self._make_bare(entry) if entry.value.is_hard else None
+        return self._reword_plainly(entry) if entry.value.is_hard else None
 
     def quote_entry(self, entry: ProfileEntry) -> Source:
         """Reduce a profile entry from `list_entries` to the parts that others may get: ID, wording and date."""
         return Source(id=entry.id, text=entry.wording, said_on=find_day(entry, self.whole.timezone))
 
     def list_sayable(self) -> list[ProfileEntry]:
-        """Return the profile entries that the twin may tell the project's people. Empty if it may only vote."""
+        """Return the profile entries that the twin may tell the whole group. Empty if its person lets it only vote."""
         return self.list_entries("group") if self.mode != "only_vote" else []
 
     def drop_said(self, entries: Sequence[ProfileEntry], messages: Sequence[Message]) -> list[ProfileEntry]:
-        """Return `entries` without those that the twin learned from its person's own messages among `messages`.
+        """Return `entries` without the profile entries that come from what the person wrote in a room's `messages`.
 
-        The room has read those messages, so the twin need not repeat them.
+        The room's participants have seen those messages, so the twin need not repeat them.
         """
         posts = {derive_post_id(self.whole.person, message.id) for message in messages if not message.by_twin}
         return [entry for entry in entries if self._fold.state.posts.get(entry.id) not in posts]
 
     def awaits_release(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry of `profile` is kept from the group only for lack of permission for its source.
+        """Return whether a profile entry is meant for the group, but may so far be heard only by the mediator.
 
-        Until the person releases that source, such as an upload, to this project, only the mediator may hear it.
+        This happens if the person has not allowed the twin to speak here from the entry's source, such as an upload.
+        `entry` must come from `self.profile`, where audiences are already narrowed.
         """
         return entry.audience == "mediator" and self.whole.by_id[entry.id].audience == "group"
 
-    def _make_bare(self, entry: ProfileEntry) -> ProfileEntry:
-        """Return the entry with a plain wording that code generates from its typed value, fit for the mediator.
+    def _reword_plainly(self, entry: ProfileEntry) -> ProfileEntry:
+        """Return a copy of a profile entry whose wording is generated by code from the entry's structured value.
 
-        That wording omits the person's reason, and replaces the text of a condition with "a condition is met".
+        The new wording reveals less: it omits the person's reason, and replaces any condition with "a condition is
+        met".
         """
         value = entry.value
         if isinstance(value, Leaning) and value.condition:
@@ -327,14 +349,15 @@ class DisclosurePolicy:
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
-        """The entries of `profile` that are still true, including the private ones, oldest first."""
+        """The person's profile entries that apply here and are still true, including the private ones, oldest first."""
         return list_standing(self.profile)
 
     @cached_property
     def withheld(self) -> frozenset[str]:
-        """Hashes of the person's sentences that the twin must not quote, such as forgotten or private ones.
+        """Hashes of the sentences, written by the person, that the twin must not quote.
 
-        Outdated ones and those marked "do not use" count too. A post's paragraph with such a sentence is not repeated.
+        These are the sentences that are forgotten, private, outdated or marked "do not use". When the twin quotes a
+        post, it omits every paragraph that contains one.
         """
         entries = self._fold.profile.entries
         private = [entry for entry in entries if entry.private and (entry.span or entry.audience != "group")]
@@ -344,12 +367,12 @@ class DisclosurePolicy:
     def build_overview(self) -> DisclosureOut:
         """Return the person's privacy overview for this project: whether the twin may speak, and who may hear what.
 
-        It lists private entries too, so show it to nobody else.
+        The overview lists private entries too, so show it only to the person.
         """
 
         def list_wordings(audience: Audience) -> tuple[Source, ...]:
-            """List the ID and sentence of each profile entry meant for `audience`, also if it is newly imported."""
-            entries = self._select_heard(self._standing, audience)
+            """Return the ID and wording of each current profile entry whose audience in this project is `audience`."""
+            entries = self._word_for_audience(self._standing, audience)
             return tuple(Source(id=entry.id, text=entry.wording) for entry in entries)
 
         return DisclosureOut(
@@ -364,15 +387,16 @@ class DisclosurePolicy:
 
 @cache_per_profile
 def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
-    """Return the profile entries that the person marked "do not use", and earlier entries that claim the same.
+    """Return the profile entries that the person marked "do not use", and older entries that say the same.
 
-    If they switch off "I am vegan", an older "I am vegan" from another file is off too. A later one is not.
+    If the person marks "I am vegan", an "I am vegan" from another file is returned too, unless they stated it after
+    setting the mark.
     """
     entries = profile.entries
     since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
 
     def was_switched_off_later(entry: ProfileEntry) -> bool:
-        """Return whether the person marked the same claim "do not use" after they had stated this entry."""
+        """Return whether an entry that says the same as `entry` was marked "do not use" after `entry` was stated."""
         return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
 
     return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
@@ -382,8 +406,8 @@ def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
 def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
     """Return a memoised function that copies the profile entry with a given ID, changing only its audience.
 
-    A large unreleased source needs thousands of such copies at every step of a room. Only the copies are cached, and
-    each step still decides anew which audience an entry has.
+    A large import that the group may not hear needs thousands of such copies each time a room calls the twin. Caching
+    them is safe, because the caller still decides each time which audience an entry has.
     """
     entries = profile.by_id
 
@@ -396,10 +420,11 @@ def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
 
 
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
-    """Return hashes of the sentences that the person has taken back, so that posts with them can be withdrawn.
+    """Return hashes of the sentences that the person has taken back, to find quoted posts that must be withdrawn.
 
-    These are the sentences that they had the twin forget, asked to keep secret or marked "do not use", and those shared
-    with a project that they have since made private or called no longer true.
+    A sentence is taken back if the person had the twin forget it, asked to keep it secret, or marked it "do not use". A
+    sentence that they shared with a project is also taken back if they have since made it private, or said that it is
+    no longer true. `fold` is the twin's state.
     """
     policy = DisclosurePolicy(fold, "")
     state = fold.state
@@ -420,11 +445,12 @@ def find_restricted(
     Args:
         fold: The twin's state, which tracks what rooms were told.
         posts: The texts of the person's posts that the twin has used, by ID.
-        withheld: The result of `fingerprint_restricted`. A post with one of these sentences is withdrawn.
+        withheld: Hashes of the sentences that the person has taken back, from `fingerprint_restricted`. A post that
+            contains such a sentence must be withdrawn.
 
     Returns:
-        An event, not yet stored, whose `allowed` maps each such ID to how far it may still go: to the mediator's
-        confidential note, or to nobody. It is empty if nothing has to be withdrawn.
+        An event, not yet stored. Its `allowed` maps the ID of each entry or post found to who may still have it: the
+        mediator, or nobody. `allowed` is empty if nothing has to be withdrawn.
     """
     policy = DisclosurePolicy(fold, project)
     forgotten = fold.state.forgotten
@@ -434,8 +460,12 @@ def find_restricted(
     def find_allowed(id: str, told: Told) -> Reach:
         """Return who may get a profile entry or post now: the whole room, only the mediator, or nobody.
 
-        This goes by the entry's own audience, and by whether it was forgotten or restricted. `told` records how it was
-        used before. The person's permissions for the project and for the source are checked separately.
+        The result depends on the entry's own audience, and on whether the person has had it forgotten or restricted.
+        Their permissions for the project and for the entry's source file are not considered here.
+
+        Args:
+            id: The ID of the entry or post.
+            told: What the twin has told rooms of it: the wording, and who got it.
         """
         if id in forgotten or id in unused or told.post in forgotten or told.post in fold.state.hidden_posts:
             return Reach.NOBODY
@@ -447,9 +477,10 @@ def find_restricted(
         return Reach.NOBODY if sentences and remove_withheld(sentences, withheld) != sentences else told.reach
 
     def find_released(id: str, told: Told) -> Reach:
-        """Return how far an entry may go, judging only by the permission to use its source, such as an upload.
+        """Return who may get a profile entry, considering only the permission to use its source, such as an upload.
 
-        That is the mediator (`NOTE`) if the person has revoked it, and otherwise the whole room (`POSTED`).
+        The result is only the mediator (`NOTE`) if the person has revoked that permission, and otherwise the whole room
+        (`POSTED`). `told` records the entry's earlier use in rooms, and names its source.
         """
         return Reach.NOTE if not told.post and policy.is_taken_back(id, told.file) else Reach.POSTED
 
@@ -467,11 +498,11 @@ def plan_withdrawals(
     """Work out from which rooms a person's newly restricted profile entries and posts must be withdrawn.
 
     Args:
-        lost: The result of `find_restricted`: how far each restricted entry or post may still go.
-        disclosures: The twin's earlier events that record using or withdrawing those, oldest first.
+        lost: For each restricted entry or post, who may still have it: the mediator, or nobody. See `find_restricted`.
+        disclosures: The twin's events that record in which rooms it used or withdrew entries and posts, oldest first.
 
     Returns:
-        By room ID, a withdrawal of the entries and posts that went further in that room than is now allowed.
+        By room ID, a withdrawal of the entries and posts that have a wider audience in that room than is now allowed.
     """
     held: dict[str, dict[str, Reach]] = defaultdict(dict)  # how far each went, by its ID and then by room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):

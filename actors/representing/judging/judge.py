@@ -46,10 +46,10 @@ _BRIEF_PASSAGE_CHARS = 2_500
 
 
 def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
-    """Return the question with the draft's options as its lists, unless it already lists them all.
+    """Return a copy of a room's question whose options are those of `draft`, the material that a twin is to judge.
 
-    The profile entries and appointments that apply are selected by a question's options. A debate's proposal is not
-    among those, so it has to be put there before the disclosure policy is loaded.
+    A question that already has all these options is returned unchanged. The twin selects the relevant profile entries
+    and appointments by a question's options, so a debate's proposal has to be made one of them first.
     """
     if set(draft.options) <= set(question.options):
         return question
@@ -59,15 +59,16 @@ def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
 
 @dataclass(frozen=True)
 class Judge:
-    """Gives one person's verdicts (ratings and vetoes) on options, from their profile, calendar and own texts.
+    """Gives one person's verdicts (ratings and vetoes) on options, from their profile, calendar, messages and files.
 
     Attributes:
-        matcher: Rates the text of each option. It is an LLM, or word patterns if there is none.
+        matcher: Rates the text of each option. It uses an LLM, or word patterns on a server without one.
         fold: The twin's state. It says which of the person's words are withdrawn, and so must not be used.
         load_namespace: Loads the search index of the person's messages and documents. With None, those are not used.
         selector: Ranks profile entries, so that the most relevant fit in the prompt. With None, all are passed on.
-        for_owner: The verdicts are advice to the person, so an `LlmError` is raised. Otherwise they are for a room, and
-            after an `LlmError` only code checks the options' facts.
+        for_owner: If true, the verdicts are advice to the person, and an `LlmError` is raised to the caller. If false,
+            they are for a room, and after an `LlmError` they rest only on code's check of the options' times, costs,
+            dishes and tasks.
         sure_to_settle: How sure the twin must be, in percent, to agree to a proposal on its person's behalf.
     """
 
@@ -79,16 +80,17 @@ class Judge:
     sure_to_settle: int = Thresholds().settle
 
     async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        """Return the twin's verdicts on a room's draft, with their private reasons, which the caller must remove.
+        """Return the twin's verdicts (ratings and vetoes) on the options in `draft`, for a room's poll or debate.
 
-        For a debate's proposal, the response also says whether the twin would agree on its person's behalf, and which
-        profile entries against the proposal the mediator may read.
+        Each verdict has a private `reason`, which the caller must remove before the room gets it. For a debate's
+        proposal, the response also says whether the twin would agree on its person's behalf, and lists the profile
+        entries against the proposal that the mediator may hear.
 
         The person's own votes in this room are not used as evidence. So a vote does not change the prompt, and the LLM
         cache can answer a repeated call.
 
         Args:
-            policy: The disclosure policy, loaded for `frame_question(question, draft)`.
+            policy: Supplies the person's profile, and who may hear what. Load it for `frame_question(question, draft)`.
         """
         profile = _exclude_votes(policy.profile, question.room)
         response = await self._respond(await self.build_request(profile, question, draft, policy))
@@ -100,18 +102,19 @@ class Judge:
         return ResponseToDraft(check=check, struck=response.struck, entries=entries)
 
     async def check(self, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:
-        """Return verdicts on a draft's options for use outside a room, as in a recommendation or a conflict check.
+        """Return verdicts on the options in `draft` for use outside a room, as in a recommendation or a conflict check.
 
-        `profile` must already be narrowed to the entries that apply to `frame_question(question, draft)`.
+        The caller must already have removed from `profile` the entries that do not apply to this question and these
+        options. See `frame_question`.
         """
         response = await self._respond(await self.build_request(profile, question, draft))
         return response.check
 
     async def _respond(self, request: MatchRequest) -> ResponseToDraft:
-        """Have the matcher (usually an LLM) rate the options and code check their facts, and merge the verdicts.
+        """Return a verdict on each option in `request`, merging the LLM's rating with code's check of hard limits.
 
-        The "No" of a yes/no question is not sent to the matcher: its verdict is the opposite of that on "Yes". If an
-        option has unassigned tasks, the result also says how much work the person can take on.
+        In a yes/no question, only "Yes" is rated, and "No" gets the opposite verdict. If an option has unassigned
+        tasks, the result also says how much work the person can take on.
         """
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
@@ -135,13 +138,14 @@ class Judge:
         return ResponseToDraft(check=check, struck=tuple(result.struck) if draft.may_strike else ())
 
     async def _match(self, request: MatchRequest) -> tuple[MatchResult, LlmFailure | None]:
-        """Run the matcher (usually an LLM), and return its result with None, or a fallback with the kind of failure.
+        """Have the matcher (usually an LLM) rate the options in `request`, and return the ratings and any LLM failure.
 
-        In the fallback, each hard limit that only the matcher could have checked becomes a doubt, so that the person is
-        asked about it. For a debate's proposal the fallback is empty, and the debate handles the failure.
+        On success, the failure is None. After an `LlmError`, the result has no ratings. Instead, each hard limit that
+        code cannot check is listed as a doubt, so that the person is asked about it. For a debate's proposal no doubts
+        are listed, since the debate handles the failure itself.
 
         Raises:
-            LlmError: The matcher failed, and `for_owner` is set.
+            LlmError: The LLM failed while the verdicts are advice to the person (`for_owner`), and not for a room.
         """
         if not (request.draft.options or request.draft.words):
             return MatchResult(), None
@@ -157,11 +161,11 @@ class Judge:
     async def build_request(
         self, profile: Profile, question: RoomQuestion, draft: DraftToJudge, policy: DisclosurePolicy | None = None
     ) -> MatchRequest:
-        """Gather the evidence for judging a draft: the person's profile entries and texts, and the project's notes.
+        """Build the LLM's input for judging `draft`, from the person's profile, messages and files, and project notes.
 
-        To save tokens, the request is shortened (`is_brief`) if the twin has already picked the relevant entries for
-        its note to the mediator, which `draft.heard` holds. It is never shortened for a twin that may agree on its
-        person's behalf.
+        To save tokens, the input has fewer entries and passages (`is_brief`) if the twin has already picked the entries
+        that matter in this debate, for its note to the mediator (`draft.heard`). A twin that may agree on its person's
+        behalf always gets the full input.
 
         Args:
             policy: The disclosure policy in a room, or None outside one.
@@ -199,15 +203,17 @@ class Judge:
         return await self._select_evidence(request, read, {entry.id for entry in notable})
 
     async def _select_evidence(self, request: MatchRequest, read: Sequence[str], notable: Set[str]) -> MatchRequest:
-        """Add to a request the most relevant profile entries that fit in a prompt, and the person's past choices.
+        """Return `request`, the judging LLM's input, with the most relevant profile entries and past choices added.
 
-        Entries that the twin has cited in the room are always included, since the mediator may repeat them. A shortened
-        request (`is_brief`) relies on those for the question, and otherwise prefers entries near the proposal.
+        Entries are limited by a token budget, but those that the twin has cited in the room are always included, since
+        the mediator may repeat them. If `request.is_brief`, the budget is smaller, and entries are ranked by `read`
+        alone. Otherwise they are ranked by the room's question too.
 
         Args:
-            read: Texts to rank the entries by, in addition to the question: the proposal and the others' messages.
-            notable: The IDs of the entries that could have been in the twin's note to the mediator. Shortening drops
-                only these. Any other, such as a secret, never had the chance to be picked for the note.
+            read: The texts to which entries should be relevant: the proposal, and other participants' messages.
+            notable: The IDs of the entries that the twin was allowed to put in its note to the mediator. The smaller
+                budget drops only these, because the twin has already considered them for this debate, unlike its
+                secrets.
         """
         if self.selector is None:
             return request
@@ -233,17 +239,17 @@ class Judge:
 def _spell_out(option: Option, question: RoomQuestion) -> Option:
     """Return a poll's option with the text that the judging LLM should read.
 
-    "Keep it as it is" says nothing by itself, so the lines of the project's plan that it would keep are appended to its
-    text. Any other option is returned unchanged.
+    "Keep it as it is" says nothing by itself, so the earlier decisions that it would keep are appended to its text. Any
+    other option is returned unchanged.
     """
     kept = question.briefing.quote_lines(question.project_context.ends) if option.keeps_plan else ()
     return option.replace(text="\n".join([option.text, *kept])) if kept else option
 
 
 def _exclude_votes(profile: Profile, room: str) -> Profile:
-    """Return the profile without the person's votes in this room.
+    """Return a copy of a person's profile without the votes that they cast in the room with this ID.
 
-    Their answers to whether an option is possible despite a limit are kept.
+    Their answers to the question "Is this possible for you?" are not votes, and are kept.
     """
     prefix = f"room/{room}#"
     kept = {id: vote for id, vote in profile.decisions.items() if vote.answer or not vote.subject.startswith(prefix)}
@@ -253,8 +259,8 @@ def _exclude_votes(profile: Profile, room: str) -> Profile:
 def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) -> tuple[Source, ...]:
     """Return the profile entries behind the twin's vetoes and ratings below 2, worded for the mediator.
 
-    They tell the mediator what to revise. Entries that it may not hear are left out, and the result is empty if the
-    twin may only vote.
+    These entries tell the mediator what to revise. Any that the mediator may not hear are left out, and the result is
+    empty if the person lets the twin only vote.
     """
     cited: set[str] = set()
     for verdict in verdicts:
@@ -271,10 +277,10 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
     """List the profile entries that are no longer current, but that the judging LLM still needs to see.
 
     Args:
-        cited: The IDs of the entries that the twin has cited in the room. One is listed if a later entry has replaced
-            it by merely saying the same again.
-        updates: The IDs of the entries that correct the retrieved texts. One is listed if it only ends an earlier view,
-            as "I am not vegan any more" does.
+        cited: The IDs of the entries that the twin has cited in the room. Such an entry is listed if it is still true,
+            and was replaced only because the person said the same again.
+        updates: The IDs of the entries that correct older messages or files in the LLM's prompt. Such an entry is
+            listed if it only ends an earlier statement, as "I am not vegan any more" does.
     """
     superseded = {entry.id for entry in profile.entries if entry.superseded_at}.intersection(cited)
     repeated = [entry for entry in list_standing(profile) if entry.id in superseded] if superseded else []
@@ -285,7 +291,7 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
     """Return the person's project posts that their twin has cited in the room, as evidence for a verdict.
 
-    A post is skipped if one of the passages already `found` by the search contains it.
+    `found` are the passages that a search of the person's texts has returned. A post contained in one is skipped.
     """
     cited = [post for post in policy.posts if post.id in question.cited]
     missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
@@ -293,10 +299,10 @@ def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: S
 
 
 def _list_project_notes(question: RoomQuestion) -> tuple[str, ...]:
-    """List the project's context for the prompt that judges options, most important first.
+    """List what the LLM that judges options is told about the project, as short texts, most important first.
 
-    The title, description and budgets come first, and then notes and decisions alternate. The notes are the current
-    ones in `question.briefing`, or else those stored with the question when it was asked.
+    The project's title, description and budgets come first. Its notes and earlier decisions follow, alternating. If
+    `question.briefing` has no current notes, the notes stored when the question was asked are used.
     """
     briefing = question.briefing
     notes = briefing.notes or question.context[::-1]
