@@ -312,7 +312,10 @@ class Twin:
         return recommendation and await self._store_recommendation(recommendation)
 
     async def read_project_texts(self, project: str, ids: Sequence[str]) -> list[Evidence]:
-        """Load a project's messages and notes by their journal IDs, without text that was taken back or replaced."""
+        """Load texts that members have shared with a project, by their journal IDs.
+
+        A text that its author has withdrawn or replaced is missing from the result.
+        """
         return await self.memory.retrieval.shared.load_texts(project, ids)
 
     async def _store_recommendation(self, recommendation: RecommendationRecord) -> RecommendationRecord:
@@ -636,7 +639,7 @@ class Twin:
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
     def _digest_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
-        """Hash the person's stated limits, except those learned from their own messages in this room.
+        """Hash what the person cannot or will not do, such as a budget, except what they have said in this room.
 
         When this hash changes, the twin's confidential note to the mediator is out of date. The mediator reads the
         room's messages anyway, so a limit stated there needs no new note.

@@ -227,7 +227,7 @@ class Facts(Value):
         return [_describe_dish(fact) if isinstance(fact, Dish) else fact.label for fact in self.list_all()]
 
     def split(self) -> list["Facts"]:
-        """Return one `Facts` for each single fact, in the order of `list_all`. `join_facts` is the inverse."""
+        """Return one `Facts` for each single fact, in the order of `list_all`."""
         return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]
 
     def release_tasks(self, present: Collection[str]) -> "Facts":

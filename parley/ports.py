@@ -486,7 +486,7 @@ class Observer(Protocol):
         """
 
     async def restore_linked_ends(self) -> None:
-        """Write to the knowledge graph again when each of the person's outdated statements ceased to hold.
+        """Restore in the knowledge graph the time at which each of the person's outdated statements ceased to hold.
 
         Call this after rebuilding the graph from the journal. The event for "I am vegan" does not record that a later
         "I eat fish now" ended it, so the rebuilt graph would show both as true.

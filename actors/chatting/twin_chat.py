@@ -401,7 +401,7 @@ class TwinChat:
         return replace(search, cited=await self._retrieval.load_citations(search))
 
     async def _load_unindexed(self, message: StoredEvent[MessageSent]) -> list[Memory]:
-        """Return the chat messages before `message` that the vector store has yet to index, and a search would miss."""
+        """Return the earlier messages, of any session, that a search would miss because they are not yet indexed."""
         await self._memory.load_backlog()
         return self._build_memories(self._memory.unprojected, before=message.version)
 
@@ -415,7 +415,7 @@ class TwinChat:
         return [as_stored(self._principal.uid, memory) for memory in build_for_mem0(self._principal.uid, earlier)]
 
     async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        """Run a search of the twin's memory, and return the results together with the latest of the `fresh` messages.
+        """Run a search of the twin's memory, and add the last `_MAX_FRESH` of the `fresh` messages to the results.
 
         `fresh` are chat messages that the vector store has yet to index. Those that the asker may not see are left out.
         """
@@ -455,7 +455,7 @@ class TwinChat:
             return await self._retrieval.search_decisions(search, query, as_of)
 
         async def find_chats(name: str) -> AnswerRequest:
-            """Return excerpts and message counts of the chats between the twin's person and `name`, as LLM evidence."""
+            """Return a new LLM input whose only evidence is excerpts and counts of the person's chats with `name`."""
             written, excerpts = await self._retrieval.find_chats(name)
             request = build_request(search, excerpts, self._memory.fold, self._dependencies.clock.now())
             return request.add_results(*count_messages(written, request))
