@@ -4,11 +4,10 @@ A kind is a plug-in. Its entry point, in the group `parley.connectors`, names th
 and Parley keeps the secrets, schedules the polls and imports the files. See docs/how-to/write-a-plugin.md.
 """
 
-import asyncio
 import json
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Protocol
@@ -132,6 +131,8 @@ class ConnectorKind:
         connector: A `Connector` class, or a function that takes the same arguments.
         consent: A `ConsentFlow` class, if the secrets come from OAuth. Hide those fields in the form.
         every_s: The default seconds between polls. With None, it is fetched once, and again on request.
+        timeout_s: The seconds after which a fetch is cancelled, and retried later. A thread is not interrupted, and
+            needs timeouts of its own.
         is_calendar: Whether it shows when its person is free, which no longer holds once it cannot be read. Its
             connector returns the result of `ingestion.connectors.calendars.build_snapshot`.
         setup: What the operator does to get the values of `settings`, in sentences.
@@ -148,6 +149,7 @@ class ConnectorKind:
     connector: Callable[[Any, ConnectorHost], Connector[Any, Any]] | str
     consent: Callable[[Any, str, str], ConsentFlow] | str | None = None
     every_s: int | None = None
+    timeout_s: float = 750
     is_calendar: bool = False
     settings: type[ConnectorSettings] = ConnectorSettings
     setup: tuple[str, ...] = ()
@@ -195,18 +197,6 @@ def access_error(message: str, what_to_do: str) -> RejectedInputError:
 def retryable_error(message: str, retry_after_s: float | None = None) -> IngestionError:
     """Build the error for a temporary failure, with the seconds to wait if known."""
     return IngestionError(message, retryable=True, retry_after_s=retry_after_s)
-
-
-async def run_with_timeout[T](seconds: float, service: str, work: Awaitable[T]) -> T:
-    """Await `work`, raising a retryable `IngestionError` that names `service` on timeout.
-
-    Work running in a thread is not interrupted and needs its own timeouts.
-    """
-    try:
-        async with asyncio.timeout(seconds):
-            return await work
-    except TimeoutError as cause:
-        raise retryable_error(f"{service} did not answer within {seconds:g} seconds") from cause
 
 
 def silence_loggers(*loggers: str) -> None:

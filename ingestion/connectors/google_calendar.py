@@ -22,15 +22,13 @@ from ingestion.connectors.base import (
     FetchResult,
     access_error,
     retryable_error,
-    run_with_timeout,
     silence_loggers,
 )
-from ingestion.connectors.builtin import GoogleCalendarConfig, GoogleSettings
+from ingestion.connectors.builtin import GOOGLE_CALENDAR, GoogleCalendarConfig, GoogleSettings
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from parley.profile.calendars import derive_live_id
 
 _REQUEST_TIMEOUT_S = 20.0
-_POLL_TIMEOUT_S = 120.0
 _FULL_SYNC_INTERVAL = timedelta(days=7)
 silence_loggers("googleapiclient", "google", "google_auth_httplib2")
 
@@ -60,12 +58,12 @@ class GoogleCalendarConnector(Connector[GoogleCalendarConfig, GoogleSettings]):
     @override
     async def fetch(self, config: GoogleCalendarConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch one JSON file of events, or none if nothing changed since `cursor`."""
-        return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, config, dict(cursor)))
+        return await asyncio.to_thread(self._sync, config, dict(cursor))
 
     def _sync(self, config: GoogleCalendarConfig, cursor: dict[str, Any]) -> FetchResult:
         """Fetch the changes since the cursor, or everything if that is due or its sync token has expired. Blocks."""
         now = self.host.clock.now()
-        deadline = time.monotonic() + _POLL_TIMEOUT_S
+        deadline = time.monotonic() + GOOGLE_CALENDAR.timeout_s
         token = None if self._needs_full_sync(cursor, now) else cursor["token"]
 
         http = self._build_http(config.refresh_token.get_secret_value())

@@ -1,8 +1,7 @@
 """Use the installed kinds of live source: say what each still needs, check a new connection, and fetch from one."""
 
 import asyncio
-from collections.abc import Callable, Generator, Mapping
-from contextlib import contextmanager
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from functools import cache
 from pkgutil import resolve_name
@@ -120,15 +119,27 @@ class Connectors:
 
     async def fetch(self, kind: str, values: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Call `Connector.fetch`. It raises only the two errors that are documented there."""
-        connector, config = await asyncio.to_thread(self.open, kind, values)
-        with _hide_unexpected_errors():
-            return await connector.fetch(config, cursor)
+        return await self._call(kind, values, lambda connector, config: connector.fetch(config, cursor))
 
     async def write(self, kind: str, values: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
         """Call `Connector.write`. Raises like `fetch`."""
+        await self._call(kind, values, lambda connector, config: connector.write(config, person, events))
+
+    async def _call[T](
+        self, kind: str, values: Mapping[str, Any], use: Callable[[Connector[Any, Any], ConnectorConfig], Awaitable[T]]
+    ) -> T:
+        """Open a connector, and `use` it within its kind's time limit.
+
+        An undocumented error, such as that timeout, becomes a retryable one that names only its type. Its message
+        would be logged and shown, and an SDK's messages often quote a URL or a token.
+        """
         connector, config = await asyncio.to_thread(self.open, kind, values)
-        with _hide_unexpected_errors():
-            await connector.write(config, person, events)
+        try:
+            return await asyncio.wait_for(use(connector, config), self.kinds[kind].timeout_s)
+        except (RejectedInputError, IngestionError):
+            raise
+        except Exception as error:  # noqa: BLE001
+            raise retryable_error(f"The source could not be read ({type(error).__name__})") from None
 
     def _require_ready(self, kind: str) -> ConnectorKind:
         """Return a kind's declaration, or raise `RejectedInputError` with what would make it usable."""
@@ -156,17 +167,3 @@ def _build[T](target: Callable[..., T] | str, *args: object) -> T:
         cause = str(error) if isinstance(error, ImportError) else type(error).__name__
         problem = f"This source's plug-in does not load ({cause})."
         raise RejectedInputError("not_configured", problem, "Tell the operator.") from None
-
-
-@contextmanager
-def _hide_unexpected_errors() -> Generator[None]:
-    """Replace an undocumented error of a connector with a retryable one that names only its type.
-
-    Its message would be logged and shown, and an SDK's messages often quote a URL or a token.
-    """
-    try:
-        yield
-    except (RejectedInputError, IngestionError):
-        raise
-    except Exception as error:  # noqa: BLE001
-        raise retryable_error(f"The source could not be read ({type(error).__name__})") from None

@@ -23,7 +23,6 @@ from ingestion.connectors.base import (
     FetchResult,
     access_error,
     retryable_error,
-    run_with_timeout,
     silence_loggers,
 )
 from ingestion.connectors.builtin import TelegramConfig, TelegramSettings
@@ -32,7 +31,6 @@ from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 
 _REQUEST_TIMEOUT_S = 20
-_POLL_TIMEOUT_S = 120.0
 _FIRST_POLL_HISTORY = timedelta(days=365)
 silence_loggers("telethon")
 
@@ -84,10 +82,7 @@ class TelegramConnector(Connector[TelegramConfig, TelegramSettings]):
     @override
     async def fetch(self, config: TelegramConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch up to `BATCH_SIZE` new messages, and recent edits once caught up."""
-        return await run_with_timeout(_POLL_TIMEOUT_S, "Telegram", self._poll(self._check_chat(config), dict(cursor)))
-
-    async def _poll(self, config: TelegramConfig, cursor: dict[str, Any]) -> FetchResult:
-        """Connect, and fetch the chat's next batch of messages and, once caught up, its recent edits."""
+        config = self._check_chat(config)
         async with _translate_errors(config.chat), self._connect(config) as client:
             me: Any = await client.get_me()
             if me is None:

@@ -17,16 +17,14 @@ from ingestion.connectors.base import (
     FetchResult,
     access_error,
     retryable_error,
-    run_with_timeout,
     silence_loggers,
 )
-from ingestion.connectors.builtin import TwitterConfig, TwitterSettings
+from ingestion.connectors.builtin import TWITTER, TwitterConfig, TwitterSettings
 from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 
 _REQUEST_TIMEOUT_S = 20.0
-_IMPORT_TIMEOUT_S = 300.0
 silence_loggers("tweepy", "urllib3", "requests_oauthlib")
 
 _DEFAULT_BASE_URL = "https://api.twitter.com"  # Hard-coded in tweepy.
@@ -95,11 +93,11 @@ class TwitterConnector(Connector[TwitterConfig, TwitterSettings]):
     async def fetch(self, config: TwitterConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the tweets since `cursor`. If interrupted, return a partial batch with `more` set."""
         handle = config.handle.lstrip("@")
-        return await run_with_timeout(_IMPORT_TIMEOUT_S, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
+        return await asyncio.to_thread(self._pull, handle, dict(cursor))
 
     def _pull(self, handle: str, cursor: dict[str, Any]) -> FetchResult:
         """Page back through the timeline until it ends, time runs out or a later request fails. Blocks."""
-        deadline = time.monotonic() + _IMPORT_TIMEOUT_S
+        deadline = time.monotonic() + TWITTER.timeout_s
         client = _build_client(self.settings, self._base_url)
         with client.session:
             account = self._call_api(handle, client.get_user, username=handle)

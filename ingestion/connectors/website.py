@@ -7,11 +7,11 @@ from dataclasses import replace
 from importlib.metadata import version
 from typing import Any, override
 
-from ingestion.connectors.base import Connector, FetchResult, run_with_timeout
+from ingestion.connectors.base import Connector, FetchResult
 from ingestion.connectors.builtin import WebsiteConfig, WebsiteSettings
 from ingestion.connectors.host import ConnectorHost
 from ingestion.connectors.web.client import WebClient, WebClientConfig
-from ingestion.connectors.web.crawl import BATCH_S, Crawler, CrawlLimits
+from ingestion.connectors.web.crawl import Crawler, CrawlLimits
 from ingestion.connectors.web.robots import RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
@@ -49,11 +49,10 @@ class WebsiteConnector(Connector[WebsiteConfig, WebsiteSettings]):
     async def fetch(self, config: WebsiteConfig, cursor: Mapping[str, Any]) -> FetchResult:
         """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
         start = self._parse_address(config)
-        limits = self._limits
-        timeout_s = 2 * BATCH_S + 10 * limits.timeout_s
         async with WebClient(self._http_config) as client:
-            crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, cursor, limits, self._ports, self._pause)
-            return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
+            robots = RobotsCache(client, USER_AGENT)
+            crawler = Crawler(client, robots, start, cursor, self._limits, self._ports, self._pause)
+            return await crawler.fetch_batch()
 
     def _parse_address(self, config: WebsiteConfig) -> WebAddress:
         """Return a connection's start address. Raises `RejectedInputError` if it is invalid or a private IP address."""

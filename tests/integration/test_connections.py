@@ -1,5 +1,6 @@
 """Connection validation, secret separation and polling."""
 
+import asyncio
 import re
 import traceback
 from base64 import urlsafe_b64encode
@@ -95,13 +96,14 @@ def test_a_wrong_setting_is_named_without_its_value() -> None:
         ("missing_sdk:Connector", RejectedInputError, "No module named 'missing_sdk'"),
         (Mock(side_effect=KeyError("hunter2")), RejectedInputError, "does not load (KeyError)"),
         (lambda *_: Mock(fetch=Mock(side_effect=KeyError("hunter2"))), IngestionError, "not be read (KeyError)"),
+        (lambda *_: Mock(fetch=lambda *_: asyncio.Event().wait()), IngestionError, "not be read (TimeoutError)"),
     ],
-    ids=["import", "build", "fetch"],
+    ids=["import", "build", "fetch", "hang"],
 )
 async def test_a_faulty_plugin_fails_its_poll_without_quoting_a_secret(
     connector: Any, kind_of_error: type[Exception], message: str
 ) -> None:
-    connectors = Connectors(CONNECTORS.settings, {"faulty": replace(WEBSITE, connector=connector)})
+    connectors = Connectors(CONNECTORS.settings, {"faulty": replace(WEBSITE, connector=connector, timeout_s=0.01)})
     with pytest.raises(kind_of_error, match=re.escape(message)) as raised:
         await connectors.fetch("faulty", {"address": "ana.example"}, {})
     assert "hunter2" not in "".join(traceback.format_exception(raised.value))

@@ -16,7 +16,7 @@ from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 
 HTML_TYPES = ("text/html", "application/xhtml+xml")
-BATCH_S = 300.0  # after which a crawl pauses until the next poll
+_BATCH_S = 300.0  # after which a crawl pauses until the next poll
 _MAX_REDIRECTS = 5
 _BATCH_PAGES = 50
 _BATCH_BYTES = 8 * 1024 * 1024
@@ -134,7 +134,7 @@ class Crawler:
         self._limits = limits
         self._ports = ports
         self._pause = pause
-        self._deadline = asyncio.get_running_loop().time() + BATCH_S
+        self._deadline = asyncio.get_running_loop().time() + _BATCH_S
         self._state = _State.from_cursor(start, cursor)
         self._skip_delay = "crawl" not in cursor
         self._files: list[FetchedFile] = []
@@ -296,7 +296,7 @@ class Crawler:
             return False
 
         delay = max(self._limits.delay_s, rules.delay_s)
-        if rules.delay_s > BATCH_S / 4:
+        if rules.delay_s > _BATCH_S / 4:
             raise RejectedInputError(
                 "robots", f"{address.host} wants {delay:g} seconds between two pages.", "That is too slow."
             )
