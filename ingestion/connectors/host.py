@@ -39,7 +39,7 @@ class ConnectorHost:
     ) -> WebResponse:
         """Send an HTTP request, follow its redirects, and return a response with a status of 2xx and up to 20 MB.
 
-        No step may lead into a private network, and the header `Authorization` is not passed on to another origin.
+        No step may lead into a private network, and no header is passed on to another origin: any may hold a key.
         The errors are those that `Connector.fetch` should raise. They never quote the URL, which may be a credential.
 
         Raises:
@@ -63,7 +63,7 @@ class ConnectorHost:
                     return _check_response(response)
                 address = parse_url(response.headers.get("location", ""), address)
                 if address.origin != response.address.origin:
-                    headers = {name: value for name, value in headers.items() if name.lower() != "authorization"}
+                    headers = {}
         raise IngestionError("The source redirects too often", retryable=True)
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from ingestion.connectors.builtin import ICAL
 from ingestion.connectors.calendars import build_snapshot
-from ingestion.connectors.host import parse_url
+from ingestion.connectors.host import ConnectorHost, parse_url
 from ingestion.connectors.kinds import Connectors
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
@@ -52,6 +52,17 @@ async def test_caldav_server_cannot_lead_into_a_private_network(answer: Answer) 
     config = {"name": "Home", "username": "ana", "password": SECRET}
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError, match="private network"):
         await CONNECTORS.fetch("caldav", config | {"url": site.base_url}, {})
+
+
+async def test_a_key_follows_a_redirect_only_within_its_origin() -> None:
+    host = ConnectorHost("diary", FixedClock(NOW), **LOCAL)
+    with HttpServer(lambda _: Answer()) as other:
+        targets = {"/old": "/new", "/new": other.base_url}
+        with HttpServer(lambda request: Answer(302, headers={"Location": targets[request.path]})) as site:
+            await host.request("GET", f"{site.base_url}/old", {"Authorization": SECRET, "X-Api-Key": SECRET})
+
+    keys_sent = [list(request.headers.values()).count(SECRET) for request in (*site.requests, *other.requests)]
+    assert keys_sent == [2, 2, 0]
 
 
 def test_webcal_is_encrypted_and_stays_so() -> None:
