@@ -18,7 +18,6 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from parley.clock import FixedClock, SystemClock
 from parley.invalid_input import describe_failure
-from parley.plugins import list_plugins
 from parley.settings.groups import (
     JOB_MODELS,
     AuthSettings,
@@ -352,10 +351,8 @@ def _reject_unknown_names() -> None:
     for name, value in given.items():
         if not value or name.upper() in known or not _is_meant_as_setting(name.upper()):
             continue
-        if name.upper().startswith(_BOT_PREFIX):
-            advice = _correct_bot_name(name.upper(), given)
-        elif name.upper().startswith((_CONNECTOR_PREFIX, *_FORMER_CONNECTOR_GROUPS)):
-            advice = _correct_connector_name(name.upper())
+        if name.upper().startswith((_BOT_PREFIX, _CONNECTOR_PREFIX, *_FORMER_CONNECTOR_GROUPS)):
+            advice = _correct_plugin_setting(name.upper(), given)
         else:
             closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
             advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
@@ -366,34 +363,25 @@ def _reject_unknown_names() -> None:
         raise ValueError("Invalid settings:\n" + "\n".join(problems))
 
 
-def _correct_bot_name(name: str, given: dict[str, str | None]) -> str:
-    """Say how to correct the name of a variable of the bot's, or return "" if it names an installed service.
+def _correct_plugin_setting(name: str, given: dict[str, str | None]) -> str:
+    """Say how to correct the name of a chat service's or a connector's variable, or return "" if it is well-formed.
 
-    Its field is checked when the bot connects, because importing a plug-in takes seconds.
+    The plug-in need not be installed, so that a server still starts after it has lost one. `parley doctor` checks that,
+    and the field.
     """
-    installed = list_plugins("parley.messengers")
-    match name.removeprefix(_BOT_PREFIX).split("__"):
-        case [service, _] if service.lower() in installed:
+    match name.split("__"):
+        case ["PARLEY_BOT" | "PARLEY_CONNECTORS", _, _]:
             return ""
-        case ["SERVICE"]:  # Version 0.6.0 had this and the next three.
+        case ["PARLEY_BOT", "SERVICE"]:  # This and the next two cases are the names of 0.6.0.
             return "Remove it: the service is now part of the other names."
-        case ["TOKEN" | "URL" | "ADMINS" as field]:
+        case ["PARLEY_BOT", "TOKEN" | "URL" | "ADMINS" as field]:
             service = given.get(f"{_BOT_PREFIX}SERVICE") or "telegram"
             return f"Rename it to {_BOT_PREFIX}{service.upper()}__{field}."
+        case [group, field] if group in _FORMER_CONNECTOR_GROUPS:
+            names = [f"{_CONNECTOR_PREFIX}{kind}__{field}" for kind in _FORMER_CONNECTOR_GROUPS[group]]
+            return f"Rename it to {' and '.join(names)}."
         case _:
-            return f"Use {_BOT_PREFIX}<SERVICE>__<FIELD> with an installed service: {', '.join(installed).upper()}."
-
-
-def _correct_connector_name(name: str) -> str:
-    """Say how to correct the name of a variable of a live source, or return "" if it names a kind and a field.
-
-    The kind need not be installed, so that a server still starts after it has lost a plug-in.
-    """
-    group, _, field = name.partition("__")
-    if kinds := _FORMER_CONNECTOR_GROUPS.get(group):
-        return f"Rename it to {' and '.join(f'{_CONNECTOR_PREFIX}{kind}__{field}' for kind in kinds)}."
-    is_complete = name.startswith(_CONNECTOR_PREFIX) and field.count("__") == 1
-    return "" if is_complete else f"Use {_CONNECTOR_PREFIX}<KIND>__<FIELD>."
+            return f"Use {_BOT_PREFIX}<SERVICE>__<FIELD> or {_CONNECTOR_PREFIX}<KIND>__<FIELD>."
 
 
 def _is_meant_as_setting(name: str) -> bool:

@@ -255,17 +255,14 @@ def _check_plugins() -> Iterator[DoctorFinding]:
 
 
 def _check_connectors(settings: Settings) -> Iterator[DoctorFinding]:
-    """Build each connector that is set up, because loading its plug-in does not yet import its SDK."""
+    """Build each connector that has settings or needs none. Loading its plug-in does not yet import its SDK."""
     connectors = Connectors(settings)
-    for kind in connectors.kinds:
-        steps = connectors.list_setup_steps(kind)
-        if steps and kind in settings.connectors:  # The operator has begun to set it up.
-            yield DoctorFinding("failed", f"connector {kind}", " ".join(steps))
-        elif not steps:
-            try:
-                connectors.build(kind)
-            except RejectedInputError as error:
-                yield DoctorFinding("failed", f"connector {kind}", str(error))
+    ready = [kind for kind in connectors.kinds if not connectors.list_setup_steps(kind)]
+    for kind in sorted({*ready, *settings.connectors}):
+        try:
+            connectors.build(kind)
+        except RejectedInputError as error:
+            yield DoctorFinding("failed", f"connector {kind}", error.describe())
 
 
 def _check_stores(settings: Settings) -> Iterator[DoctorFinding]:

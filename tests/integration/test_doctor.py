@@ -235,14 +235,18 @@ def test_each_plugin_that_does_not_load_is_reported_and_stops_no_other(tmp_path:
     write_package(tmp_path, "parley_broken", BROKEN_PLUGINS, offered)
     write_package(tmp_path, "parley_urgent", UNSORTABLE, {"parley.parsers": {"urgent": "Urgent"}})
     environment = os.environ | {"PYTHONPATH": str(tmp_path), "PARLEY_STATE": str(tmp_path / "state")}
-    environment |= {"PARLEY_CONNECTORS__WEBSITE__NETWERKS": "10.0.0.0/8"}
+    environment |= {"PARLEY_CONNECTORS__WEBSITE__NETWERKS": "10.0.0.0/8", "PARLEY_CONNECTORS__GONE__KEY": "a"}
+    environment |= {"PARLEY_BOT__GONE__TOKEN": "a"}
     command = [sys.executable, "-m", "serving", "doctor", "--json"]
     result = subprocess.run(command, env=environment, capture_output=True, text=True)
 
     findings = [DoctorFinding(**finding) for finding in json.loads(result.stdout)["checks"]]
     failed = {finding.name: finding.detail for finding in findings if finding.status == "failed"}
     assert result.returncode == 1
-    assert list(failed) == ["parsers", "connectors", "messengers", "connector forum", "connector website"]
+    assert list(failed) == [
+        *("parsers", "connectors", "messengers"),
+        *("connector forum", "connector gone", "connector website", "chat bot on gone"),
+    ]
     assert "'urgent' of parley_urgent cannot be loaded. TypeError: Urgent.priority must be" in failed["parsers"]
     assert "'wiki' of parley_broken cannot be loaded" in failed["connectors"]
     assert "'pigeon' of parley_broken is not a serving.bot.messenger.ChatService" in failed["messengers"]

@@ -51,6 +51,7 @@ def installed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]
         ("pigeon", {"token": "1", "birds": "a-secret"}, "failed", "PARLEY_BOT__PIGEON__BIRDS: It should be a valid"),
         ("pigeon", {"token": "a-secret", "birds": "0"}, "failed", "Its plug-in raised KeyError."),
         ("dodo", {"token": "a-secret"}, "failed", "'dodo' of parley_pigeon cannot be loaded"),
+        ("telegrm", {"token": "a-secret"}, "failed", "has no plug-in 'telegrm'. Installed are: "),
     ],
 )
 async def test_the_doctor_says_what_is_wrong_and_shows_no_value(
