@@ -93,6 +93,8 @@ class Outgoing:
         buttons: Their labels.
         file: If there is one, the text is its caption. An edit changes only that caption.
         thread: The topic or thread to which it is sent, as in `Incoming`.
+        takes_replies: A reply to it does something, as one to a proposal does, unlike one to a note.
+        is_announcement: It is also for those who do not follow its thread. A service that can shows it outside too.
     """
 
     text: str
@@ -100,6 +102,8 @@ class Outgoing:
     buttons: tuple[str, ...] = ()
     file: ChatFile | None = None
     thread: str = ""
+    takes_replies: bool = False
+    is_announcement: bool = False
 
 
 class Messenger(Protocol):
@@ -111,6 +115,9 @@ class Messenger(Protocol):
         max_length: The most UTF-16 code units in a message's text, and `max_caption` in that of a file.
         reports_deletions: Whether the bot learns that somebody has deleted a message.
         shows_taps: Whether everybody in a chat sees who taps a button.
+        has_threads: Whether each room gets a thread of its own: a heading, whose ID is the `thread` of the room's other
+            messages. If people there cannot say which message they answer, a command's `reply_to` is the last one
+            above it that has buttons and `takes_replies`, or else the heading.
     """
 
     address: str
@@ -119,6 +126,7 @@ class Messenger(Protocol):
     max_caption: int
     reports_deletions: bool
     shows_taps: bool
+    has_threads: bool
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
         """Wait a while for what people did after `cursor`, which is at first "". Return it in order, and a new cursor.

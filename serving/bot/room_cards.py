@@ -44,6 +44,7 @@ _WAITS_FOR_ALL = (
 )
 _HOW_TO_SPEAK = "If your twin has said nothing here, what do you think? Reply to this, and begin with /tell."
 _HOW_TO_CHECK_GUESS = "To confirm, replace or withdraw your twin's guess, send me /status in our direct chat."
+_IN_THREAD = "Open this thread to read and answer, and follow it to hear of changes."
 _DELEGATE = "Leave it to my twin"
 
 
@@ -56,9 +57,9 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
 
     state = await build_room_state(view, bot.services)
     group = await bot.get_group(chat)
-    screen = bot.open_screen(chat, thread=await bot.store.find_thread(chat, room))
+    screen = bot.open_screen(chat, thread="" if bot.messenger.has_threads else await bot.store.find_thread(chat, room))
+    is_news = state.status == "open" or _has_just_closed(bot, state)
     if placeholder := await _find_placeholder(bot, chat, view):
-        is_news = state.status == "open" or _has_just_closed(bot, state)
         cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=not is_news)}
     else:
         told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
@@ -67,6 +68,11 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
         cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
+        if bot.messenger.has_threads:
+            # It holds only the question, so that the thread outlasts the withdrawal of anything said in it.
+            blocks = [Titled(state.title, _IN_THREAD)]
+            heading = Card(blocks, on_reply=("comment", room), is_past=not is_news, starts_thread=True)
+            cards = {f"heading {heading.digest}": heading, **cards}
 
     awaited = max(len(view.config.question.participants), view.config.expected or 0)
     spared = await load_spared(bot.services.adapters.journal, room)
@@ -74,15 +80,15 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
 
 
 async def _show_cards(screen: Screen, room: str, cards: dict[str, Card], *, is_quiet: bool) -> None:
-    """Show a room's cards. A decision is sent first, so that it does not wait for edits and deletions.
+    """Show a room's cards. Its heading and decision are sent first, so that they wait for no edit or deletion.
 
     Args:
         is_quiet: Twins settle the room for all who read this chat, so only what is already there is updated.
     """
     cards = {key: replace(card, is_past=card.is_past or is_quiet) for key, card in cards.items()}
-    if decision := {key: card for key, card in cards.items() if key.startswith("decision")}:
+    if urgent := {key: card for key, card in cards.items() if card.starts_thread or card.is_announcement}:
         with suppress(ChatRefusal):  # That must not hold up a deletion.
-            await screen.show(room_address(room), decision, keeps_others=True)
+            await screen.show(room_address(room), urgent, keeps_others=True)
     await screen.show(room_address(room), cards)
 
 
@@ -382,6 +388,7 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
         on_reply=on_reply,
         file=file,
         is_past=not _has_just_closed(bot, state),
+        is_announcement=True,
     )
 
 

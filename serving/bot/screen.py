@@ -28,6 +28,8 @@ class Card:
         buttons: By label. A button that comes to mean something else needs another label.
         on_reply: What a reply to it does.
         is_past: It is kept up to date if it is in the chat, but is no longer worth sending.
+        starts_thread: The cards that follow it on its topic are sent to the thread under it.
+        is_announcement: It is also for those who do not follow its thread.
     """
 
     blocks: Sequence[Block]
@@ -35,6 +37,8 @@ class Card:
     on_reply: BotAction = ()
     file: ChatFile | None = None
     is_past: bool = False
+    starts_thread: bool = False
+    is_announcement: bool = False
 
     @property
     def digest(self) -> str:
@@ -63,13 +67,19 @@ class Screen:
         for key, card in cards.items():
             if not card.is_past or f"{key}/0" in shown:
                 for number, part in enumerate(self._split(card)):
-                    wanted[f"{key}/{number}"] = card, replace(part, thread=self.thread)
+                    wanted[f"{key}/{number}"] = card, part
 
         for key in () if keeps_others else shown.keys() - wanted.keys():
             await self.delete(shown[key])
+
+        thread = self.thread
         for key, (card, part) in wanted.items():
             async with self.writing:
-                await self._put(self._describe(topic, key, card, part), part, shown.get(key))
+                id = await self._put(
+                    self._describe(topic, key, card, part), replace(part, thread=thread), shown.get(key)
+                )
+            if card.starts_thread:
+                thread = id
 
     async def find(self, id: str) -> SentMessage | None:
         """Return the bot's message with this ID. People can answer one before it is stored, so wait for that."""
@@ -94,8 +104,8 @@ class Screen:
             await self.messenger.delete(self.chat, id)
         await self.store.drop_message(sent)
 
-    async def _put(self, wanted: SentMessage, part: Outgoing, sent: SentMessage | None) -> None:
-        """Send a message, or edit the one that was `sent` if it differs."""
+    async def _put(self, wanted: SentMessage, part: Outgoing, sent: SentMessage | None) -> str:
+        """Send a message, or edit the one that was `sent` if it differs. Return its ID."""
         if sent is None:
             sent = wanted
             await self.store.put_message(sent)
@@ -106,6 +116,7 @@ class Screen:
             with suppress(ChatRefusal):  # Somebody has deleted it, which must not hold up the other messages.
                 await self.messenger.edit(self.chat, sent.message, part)
             await self.store.put_message(wanted.replace(message=sent.message))
+        return sent.message
 
     def _describe(self, topic: str, key: str, card: Card, part: Outgoing) -> SentMessage:
         """Return what is stored of one of a card's messages."""
@@ -127,6 +138,9 @@ class Screen:
         if card.file and len(format_messages(card.blocks, self.messenger.max_caption)) > 1:
             parts += format_messages([card.file.name], self.messenger.max_caption)
 
+        parts = [
+            replace(part, takes_replies=bool(card.on_reply), is_announcement=card.is_announcement) for part in parts
+        ]
         labels = tuple(map(_fit_label, card.buttons))
         last = [replace(part, buttons=labels, file=card.file) for part in parts[-1:]]
         return parts[:-1] + last

@@ -204,6 +204,7 @@ class MatrixNetwork:
     """A `ChatNetwork`. Its clients have a thread of their own, so that an async test may call them too."""
 
     reports_deletions = True
+    has_threads = False
 
     def __init__(self, url: str, folder: Path, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
         self.is_encrypted = is_encrypted

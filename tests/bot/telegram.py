@@ -96,6 +96,7 @@ class TelegramNetwork:
     """
 
     reports_deletions = False
+    has_threads = False
 
     def __init__(self) -> None:
         self.settings = {"service": "telegram", "token": TOKEN}

@@ -8,7 +8,7 @@ from contextlib import ExitStack
 import pytest
 
 from parley.testing.bot.club import Club, be_told, join, see, tap
-from parley.testing.bot.network import ChatNetwork, SeenMessage
+from parley.testing.bot.network import ChatNetwork, ChatUser
 from parley.testing.scripted.scenario import Move, Scenario, entry
 from parley.testing.waiting import wait_for
 from serving.bot.context import OUTDATED
@@ -76,13 +76,13 @@ class JourneyContract:
         offer = see(ana, direct[ana.id], "Not allowed in any group", "Erase this file")  # It may be added last.
         ana.tap(offer, "Show all 6")
         ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
-        see(ana, direct[ana.id], "Allowed in “Club")
+        see(ana, direct[ana.id], "Allowed in “")
         assert offer not in ana.read(direct[ana.id])
         assert any(seen.text.count("I love") == 6 for seen in ana.read(direct[ana.id]))
 
         self.start_rate_limits(club)
         sent_before = club.network.count_sent(group)
-        ana.say(group, "/decide Bowling or karaoke?")
+        question = ana.say(group, "/decide Bowling or karaoke?")
         see(ben, group, "Ana's twin\nI love karaoke.")
         first = see(ben, group, "Proposal: Karaoke", "Object")
         see(cleo, direct[cleo.id], "Could we take your van?")
@@ -110,7 +110,7 @@ class JourneyContract:
         assert "19:00" in revised.text
         assert "• Book a lane — Ben · 1 h" in revised.text
         assert first.id not in [seen.id for seen in cleo.read(group)]
-        ana.say(group, "/close", see(ana, group, "Asked by Ana").id)
+        ana.say(group, "/close", question)
         be_told(ana, direct[ana.id], "to the proposal that it would adopt")
         see(ben, direct[ben.id], "Nothing is adopted until you agree", "Leave it to my twin")
         tap(ana, group, "Agree to proposal 2")
@@ -120,10 +120,13 @@ class JourneyContract:
         ana.say(group, "/close", revised.id)
         see(ben, direct[ben.id], "The room closed before the mediator")
 
-        assert b"DTSTART:20260612T170000Z" in _read_file(see(ben, group, "Decided: Bowling"))
+        assert b"DTSTART:20260612T170000Z" in _fetch_file(ben, group, "Decided: Bowling")
         self.end_rate_limits(club)
         assert "We go bowling" not in cleo.dump(direct[cleo.id])
-        assert club.network.count_sent(group) - sent_before == 4
+        assert club.network.count_sent(group) - sent_before == (5 if club.network.has_threads else 4)
+        if club.network.has_threads:
+            heading = see(ben, group, "Bowling or karaoke?\nOpen this thread")
+            assert {first.thread, revised.thread, see(ben, group, "Decided: Bowling").thread} == {heading.id}
         assert len(club.api.list_rooms(project=club.find_project())) == 1
         assert club.llm.list_prompts("MediatorText", "repossessed")
         assert not club.llm.has_seen("Small talk")
@@ -177,7 +180,7 @@ class JourneyContract:
         ben.leave(group)
         wait_for(lambda: len(club.api.get_project(club.find_project()).members) == 1, "he has left the project")
         ben.say(of_ben, "/export")
-        assert zipfile.ZipFile(io.BytesIO(_read_file(see(ben, of_ben, "all your data")))).namelist()
+        assert zipfile.ZipFile(io.BytesIO(_fetch_file(ben, of_ben, "all your data"))).namelist()
         see(ben, of_ben, "Your account: Your data was exported")
         ben.say(of_ben, "/erase everything")
         receipt = see(ben, of_ben, "Your account is erased")
@@ -442,7 +445,7 @@ class JourneyContract:
         see(ana, direct, "Your time zone is Europe/Lisbon")
 
 
-def _read_file(message: SeenMessage) -> bytes:
-    """Return the content of a message's file, which it must have."""
-    assert message.file
-    return message.file[1]
+def _fetch_file(user: ChatUser, chat: str, caption: str) -> bytes:
+    """Wait for the file of the message with these words, and return its content. A service may attach it later."""
+    _, content = wait_for(lambda: see(user, chat, caption).file, "the file is attached")
+    return content

@@ -18,6 +18,7 @@ class SeenMessage:
         text: Its latest text as a person reads it, without markup or escapes. Of a file, it is the caption.
         buttons: The labels of its buttons.
         file: The name and the content of its file, if it has one.
+        thread: The ID of the message that starts its thread, or "". It is needed only with `has_threads`.
     """
 
     chat: str
@@ -25,6 +26,7 @@ class SeenMessage:
     text: str
     buttons: tuple[str, ...] = ()
     file: tuple[str, bytes] | None = None
+    thread: str = ""
 
 
 class ChatUser(Protocol):
@@ -102,9 +104,11 @@ class ChatNetwork(Protocol):
 
     Attributes:
         reports_deletions: As the `Messenger` declares it. Without it, people take a message back with a command.
+        has_threads: As the `Messenger` declares it.
     """
 
     reports_deletions: bool
+    has_threads: bool
 
     def build_environment(self, admins: Sequence[str]) -> dict[str, str]:
         """Return the environment variables with which a Parley server runs its bot on this service.

@@ -108,6 +108,7 @@ class MatrixMessenger:
     prefix = "!"  # Clients keep "/" for their own commands.
     max_length = max_caption = 3000  # An event has at most 64 KiB, and holds the text twice, at up to 8 bytes a unit.
     reports_deletions = shows_taps = True
+    has_threads = False  # Not every app shows them.
 
     def __init__(self, client: nio.AsyncClient) -> None:
         self.address = client.user_id

@@ -100,7 +100,7 @@ class TelegramMessenger:
     max_length = 4096
     max_caption = 1024
     reports_deletions = False
-    shows_taps = False
+    shows_taps = has_threads = False
 
     def __init__(self, bot: Bot, address: str) -> None:
         self._bot = bot
