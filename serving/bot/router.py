@@ -101,7 +101,7 @@ _HELP = """In the group:
 As a reply to a question, or to any message under it:
 Your words in the group are a comment. In your direct chat, begin one with /tell.
 /veto says that the proposal is not possible for you.
-/withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
+/withdraw takes back what you and your twin said.
 /close, /cancel and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
 /reopen is for a question that closed without a decision.
 
