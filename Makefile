@@ -24,8 +24,9 @@ help: ## List the targets
 	@tools/install.sh $<
 	@touch $@
 
-.venv/.dev: requirements.lock pyproject.toml
+.venv/.dev: requirements.lock pyproject.toml plugins/slack/pyproject.toml
 	@tools/install.sh $<
+	@.venv/bin/uv pip install --quiet --offline --python .venv --no-deps --no-build-isolation -e plugins/slack
 	@touch $@ .venv/.ready
 
 install: .venv/.ready ## Install Parley with its embedded databases into .venv
@@ -33,7 +34,7 @@ install: .venv/.ready ## Install Parley with its embedded databases into .venv
 extras: ## Add every optional feature: connectors, OCR, voice notes, S3 and studies
 	@tools/install.sh requirements/extras.lock
 
-dev: .venv/.dev ## Add the extras and the development tools
+dev: .venv/.dev ## Add the extras, the Slack plug-in and the development tools
 
 demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dating profile
 	@$(PARLEY) demo

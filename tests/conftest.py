@@ -23,7 +23,7 @@ hypothesis.settings.register_profile(
 )
 hypothesis.settings.load_profile("repeatable")
 
-SLOW_FOLDERS = ("tests/architecture/", "tests/bot/", "tests/e2e/", "tests/integration/")
+SLOW_FOLDERS = ("plugins/", "tests/architecture/", "tests/bot/", "tests/e2e/", "tests/integration/")
 """Left to `make test-slow`."""
 
 FUZZED_FOLDERS = ("tests/unit/parsers/", "tests/unit/ingestion/", "tests/unit/extraction/")
@@ -83,7 +83,7 @@ def pytest_collection() -> Iterator[None]:
         gc.enable()
 
 
-def pytest_itemcollected(item: pytest.Function) -> None:
+def mark_if_slow(item: pytest.Function) -> None:
     is_fuzzing = item.nodeid.startswith(FUZZED_FOLDERS) and hypothesis.is_hypothesis_test(item.function)
     if is_fuzzing or item.nodeid.startswith(SLOW_FOLDERS):
         item.add_marker(pytest.mark.slow)
@@ -96,6 +96,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     The unit tests come last and fill the gaps.
     """
     for item in items:
+        mark_if_slow(item)  # Unlike pytest_itemcollected, this hook also sees the tests in plugins/.
         item.add_marker(pytest.mark.xdist_group(get_group(item) or str(item.path)))
     items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item)))
 

@@ -44,12 +44,12 @@ def read_sources() -> dict[str, str]:
 def read_product_sources() -> dict[str, str]:
     """Return the product's source code by file name.
 
-    Exclude tests, tools and benchmarks, which must not share word lists with the product.
+    Exclude outside plug-ins, tests, tools and benchmarks, which must not share word lists with the product.
     """
     return {
         name: text
         for name, text in read_sources().items()
-        if not name.startswith(("tests/", "tools/", "scenarios/", "evals/"))
+        if not name.startswith(("plugins/", "tests/", "tools/", "scenarios/", "evals/"))
     }
 
 
