@@ -154,8 +154,7 @@ class Twin:
         """Answer a chat message that the caller has already stored in the journal, and store the answer.
 
         The sender's earlier unanswered messages in the session are answered first. A repeated call returns the stored
-        answer. `TwinChat.answer` in `actors/chatting/twin_chat.py` writes the answer, with `OWNER_PROMPT` or
-        `GUEST_PROMPT` from `actors/chatting/prompts.py`.
+        answer. `TwinChat.answer` in `actors/chatting/twin_chat.py` writes it.
 
         Raises:
             RetrievalError: The journal has no such message.
@@ -222,9 +221,9 @@ class Twin:
     ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a chat message from a teammate or a planner program, using only what the person shares with them.
 
-        The reply is sent only if the twin is sure enough that its person would be content with it. Any words of the
-        person that the reply cites are added to the person's disclosure log, their record of what was shared with whom.
-        Quotes of other people are not logged, because their authors may withdraw them.
+        A reply that an LLM wrote is sent only if the twin is sure enough that its person would be content with it. Any
+        words of the person that the reply cites are added to the person's disclosure log, their record of what was
+        shared with whom. Quotes of other people are not logged, because their authors may withdraw them.
 
         Args:
             search: The request with which the twin's memory is searched for the message.
@@ -439,7 +438,7 @@ class Twin:
         withdraws permission to use one while the twin is writing, the twin starts again, once.
 
         Raises:
-            VoteError: The twin cannot take part now, for example because a store is unavailable.
+            ServerError: The twin cannot take part now, for example because a store is unavailable.
         """
         with suppress(_JustRestricted):
             return await self._write_opening(question, mode)
@@ -485,7 +484,7 @@ class Twin:
         against an option.
 
         Raises:
-            VoteError: The twin cannot take part now, for example because a store is unavailable.
+            ServerError: The twin cannot take part now, for example because a store is unavailable.
         """
         # Hash before judging, so that a limit which arrives meanwhile makes these verdicts count as outdated.
         version = await self.digest_limits()
@@ -612,8 +611,7 @@ class Twin:
     async def digest_limits(self) -> str:
         """Return a hash of everything that can make an option impossible for the person.
 
-        A room stores this hash with the twin's verdicts. If the hash has changed by the time the room closes, the twin
-        must judge again.
+        If it has changed between the twin's verdicts and the room's closing, the twin must judge again.
 
         The hash covers hard limits, appointments, booked tasks and costs, and whether any messages or files are not in
         the profile yet. It also covers the projects in which the twin may agree on the person's behalf, so that no room
@@ -677,8 +675,7 @@ class Twin:
     ) -> AsyncGenerator[DisclosurePolicy]:
         """Bring the twin's state up to date, and yield the policy that says what it may use and say in a room.
 
-        Every method that serves a room runs inside this block. A `ServerError` in it, such as a store's outage, becomes
-        a `VoteError`, so that the room goes on without this twin. An `LlmError` is left as it is.
+        A `ServerError` in the block, such as a store's outage, becomes a `VoteError`, unless it is an `LlmError`.
 
         Args:
             question: The room's question.

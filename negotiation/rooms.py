@@ -1,4 +1,4 @@
-"""`Rooms`: the only way to open a room (one group decision), to send it input, or to read it.
+"""`Rooms`: opens a room (one group decision), sends it input, and reads it.
 
 The API (`serving/api/`), the library and simulations all call it. It validates input and appends it to the *journal*,
 the event log, and calls no twin and no LLM. `Room.run` in `negotiation/room.py` then does the slow work: it holds the
@@ -56,7 +56,8 @@ class SubmissionReceipt:
     Attributes:
         submission: The validated input that the command was turned into. For a command to join the room (`TakeSeat`),
             this is the accompanying vote or agreement, if the room accepted one.
-        id: The ID of the stored event. A retry gets the same ID. None if no event was needed.
+        id: The ID of the stored event. A retry gets the same ID. None if no event was needed, or if a person only
+            joined.
         at: The time of that event.
     """
 
@@ -143,7 +144,8 @@ class Rooms:
     ) -> SubmissionReceipt:
         """Validate and store one input to a room, such as a vote or a comment, and have the room process it.
 
-        The call returns without waiting for the room's new result, and is safe to retry.
+        The call returns without waiting for the room's new result. It is safe to retry, except that a repeated request
+        for a new proposal may start another run of the debate.
 
         Args:
             room: The room's ID.
@@ -151,8 +153,8 @@ class Rooms:
                 validated `Submission`. A `TakeSeat` adds a participant. An `ActionRecorded` only notes what was done to
                 carry out the decision.
             key: An idempotency key, for input that the server generates. Such input is exempt from the limit on
-                submissions per person. Without a key, a command equal to the same person's previous command counts as a
-                retry, and is not stored again.
+                submissions per person. Without a key, a command equal to the person's last one of its kind is not
+                stored again, unless it would have a new effect, as reopening a room that has closed again would.
 
         Raises:
             ApprovalNeeded: The person can join only after the organiser approves.
@@ -236,8 +238,7 @@ class Rooms:
     async def _store_command(self, room: str, command: Command, key: str | None) -> SubmissionReceipt:
         """Make one attempt to validate a command, such as a vote, store it, and have the room process it.
 
-        A retry stores nothing new. It is recognised by the idempotency `key` or, without one, by being equal to the
-        same person's previous command.
+        A retry stores nothing new. It is recognised by the idempotency `key` or, without one, by `find_original`.
 
         Raises:
             ClosingConflict: The room closed between the read and the write, so the caller must try again.

@@ -254,7 +254,7 @@ class Option(Value):
 
     Attributes:
         id: A hash of `text`, `facts` and `ends`. An edited option is thus a new one, and no vote carries over to it.
-            Only the erasure of personal data changes an option and keeps its ID.
+            Erasing personal data from an option, or marking it as `keeps_plan`, leaves its ID as it is.
         text: A first line, the `label`, such as "Pizza". Any further lines are Markdown.
         ends: In a resolution, the IDs of the plan's lines that the resolution cancels or replaces.
         stated_in: In a resolution, one number for each fact of `Facts.list_all`: that of the point (from 1) which

@@ -449,7 +449,7 @@ class ChatMessage(Value):
 
 
 class ChatModel(Protocol):
-    """An LLM. Its methods raise `LlmError` once retries are exhausted.
+    """An LLM. Its methods raise `LlmError` if a request is refused, or still fails after any retries.
 
     Implemented by `ProviderModel` in `parley/llm/model.py`, which other modules in that folder wrap with caching and
     cost accounting.
@@ -510,7 +510,7 @@ class Learner(Protocol):
 class Participant(Protocol):
     """All that a room (one group decision) can ask of a twin (the agent of one of its people).
 
-    If a call raises `VoteError`, the room goes on without that twin's answer. Rooms call through
+    If a call raises an error or takes too long, the room goes on without that twin's answer. Rooms call through
     `negotiation/twins/panel.py`. Implemented by `Twin` in `actors/twin.py`, which a server reaches through `TwinHandle`
     in `actors/hosting/directory.py`.
     """
@@ -522,7 +522,7 @@ class Participant(Protocol):
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the twin's opening statement on a room's question, and its confidential note for the mediator.
 
-        The twin sees no messages of other participants here, so nobody can steer what it discloses. If `mode` is
+        The twin sees no messages of other participants here, so those cannot steer what it discloses. If `mode` is
         "poll", there is no note, and the statement may propose things that the person likes as new options.
         """
 

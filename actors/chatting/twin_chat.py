@@ -550,8 +550,8 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
     replaces an earlier message.
 
     Args:
-        is_statement: The message states something, and does not merely ask. If there is no change to report, the notice
-            then says that nothing was recorded.
+        is_statement: The message states something, and does not merely ask. If there is nothing to report, a statement
+            gets the notice that nothing was recorded, and any other message gets an empty text.
     """
     recorded = exchange.recorded
     sentences = list(describe_changes(recorded, exchange.fold))

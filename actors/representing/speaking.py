@@ -5,9 +5,10 @@ statement for a poll, which code assembles from the person's profile entries. Fo
 `actors/representing/speaking_llm.py`, whose prompts are `POSITION_PROMPT`, `REPLY_PROMPT` and `OBJECTION_PROMPT` in
 `actors/representing/prompts.py`. Without an LLM, the speaker is `offline/twin/speaker.py`.
 
-Other people read these messages. So a prompt that writes one holds only the entries that the group may hear and the
-person's own posts: an LLM cannot leak what it never saw. A second call, in `actors/representing/discretion.py`, does
-see the secrets, and returns only numbers that say whether the message may be posted.
+Other people read these messages. So a prompt that writes one shows nothing of the person but their posts, their writing
+style and the entries that the group may hear: an LLM cannot leak what it never saw. A second call, in
+`actors/representing/discretion.py`, does see the secrets, and returns only numbers: whether the message may be posted,
+and which entries the mediator gets.
 """
 
 from abc import ABC, abstractmethod
@@ -37,7 +38,7 @@ type LogSources = Callable[[Collection[str]], Awaitable[None]]
 """Records the IDs of the profile entries and posts that are about to reach a room. See `Twin._log_sources`."""
 
 MAX_LIKES = 5
-"""The most options that one twin adds to a poll's list. The limit doubles if several options can win."""
+"""The most options that one twin proposes for a poll's list, doubled if several can win. The room may add fewer."""
 
 _MAX_STATEMENT_CHARS = 2_000
 
@@ -87,7 +88,12 @@ async def _write_speech(model: ChatModel, prompt: str, data: Mapping[str, object
     entries = number_sources(sources)
 
     def read(speech: Speech) -> Speech:
-        """Return the LLM's message without outer whitespace. Raise ValueError if it is too long or cites wrongly."""
+        """Return the LLM's message without outer whitespace.
+
+        Raises:
+            ValueError: The message is too long, has text but lists no source as `used`, or lists a source number that
+                the prompt did not have.
+        """
         check_speech(speech.text, speech.used, entries)
         return speech.replace(text=speech.text.strip())
 

@@ -1,8 +1,8 @@
 """Count a debate: who is for its proposal, whether the proposal is adopted, and what people are still asked.
 
-A person's own answer (agree or object) counts if they gave one, and otherwise their twin's rating does. The proposal
-wins if nobody vetoes it, and more are for it than against it. Each revision of the proposal is a new *version*: an
-agreement holds for one version only, but an objection holds until its person lifts it.
+A person's own answer (agree or object) counts if they gave one, and otherwise their twin's rating does. A twin's veto
+counts in either case. The proposal wins if nobody vetoes it, and more are for it than against it. Each revision of the
+proposal is a new *version*: an agreement holds for one version only, but an objection holds until its person lifts it.
 
 These are pure functions of a `Debate` (`negotiation/debate/state.py`). Start at `count_debate` and `adopt`, which
 `negotiation/debate/rounds.py` calls. `negotiation/closing.py` then stores the result.
@@ -337,10 +337,6 @@ def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
     """Return the kind of LLM failure to report with the debate's result, or None if there is none to report.
-
-    An outage ("unavailable"), of the mediator's LLM or a twin's, takes priority, because the room waits and retries. A
-    spent budget ("over_budget") makes it wait too, so that is reported only while there is no proposal to decide on.
-    "failed" is any other failure of the mediator.
 
     Returns:
         The first of these that applies. "unavailable" if the LLM was down for the mediator or for any twin.

@@ -51,10 +51,11 @@ class Briefing:
     Attributes:
         question: The room's question. Its `messages` are the public debate so far.
         project: The project's notes, conversation and earlier decisions.
-        free_times: If the question involves a date, descriptions of when all participants are free or, failing that,
+        free_times: If the question involves a date, descriptions of when all who must attend are free or, failing that,
             most.
-        notes: By person ID, the confidential note: the profile entries that their twin has passed to the mediator. Only
-            those marked `is_open` may be repeated to the group.
+        notes: By person ID, the confidential note: the profile entries that their twin has passed to the mediator.
+            Those marked `is_open` may be repeated to the group, and an `is_safety_rule`, such as an allergy, without
+            its person's name.
         confided: By person ID, that person's private messages to the mediator, and the mediator's questions to them
             with any answers.
         standing: The proposal that is currently posted, if any.

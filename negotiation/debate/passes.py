@@ -154,8 +154,9 @@ class Pass:
 
         Returns:
             "awaits_text" if a twin is still processing its person's messages or files. "awaits_answers" if the mediator
-            asked people questions instead of proposing. "failed" if the first new proposal was rejected for a leak or a
-            veto, and the proposal of an earlier run stays in place. Otherwise "done".
+            asked people questions instead of proposing. "failed" if the room already had a proposal, and keeps it
+            because the new one was rejected, for example for exposing a secret or for a veto. Otherwise "done", even if
+            no proposal could be posted.
         """
         await self._post_positions()
         if self._is_reading():
@@ -206,9 +207,10 @@ class Pass:
         require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 
     def _is_reading(self) -> bool:
-        """Return whether the debate should wait for a twin that is still learning from a message or a few files.
+        """Return whether the debate should wait for a twin that is still turning new text into profile entries.
 
-        What the twin learns may change its position. A room that has been told to close does not wait.
+        Those may change its position. The debate waits for a chat message or a small upload, but not for a large one
+        (over `LARGE_IMPORT_CHARS` of text), such as a mail archive. A room that has been told to close does not wait.
         """
         history = self.journal.history
         openings = history.conversation.openings
@@ -388,7 +390,7 @@ class Pass:
         )
 
     async def _list_free_times(self, now: datetime) -> list[str]:
-        """Describe, for the mediator, the upcoming times at which all participants are free or, failing that, most.
+        """Describe, for the mediator, the upcoming times at which all who must attend are free, or else most.
 
         Only the range of dates that the room's question is about is searched. Without such a range, the list is empty.
         """
@@ -404,8 +406,9 @@ class Pass:
         """Store the mediator's proposal and private questions, already checked for leaks, with the twins' verdicts.
 
         An accepted proposal replaces the previous one, and is announced in the room. A rejected proposal (one with a
-        `setback`) also replaces the previous one, but is marked as blocked and not announced. If the mediator only
-        asked questions, the previous proposal stays.
+        `setback`) also replaces the previous one, but is marked as blocked and not announced. If its decision would
+        expose somebody, its text is not stored at all. If the mediator only asked questions, the previous proposal
+        stays.
         """
         await self._stop_if_obsolete()
         is_blocked = checked.setback is not None
@@ -516,10 +519,11 @@ class Pass:
 
 
 def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -> RoomQuestion:
-    """Return a copy of `question` whose messages omit the twins' guesses that their people have since corrected.
+    """Return a copy of `question` whose messages omit the twins' guesses that their people have since replaced.
 
-    A guess is a message in which a twin predicts its person's answer. After a private correction, the guess stays
-    visible in the room, but must not mislead the mediator. Twins' replies to the guess are omitted too.
+    A guess is a message in which a twin predicts its person's answer. If the person then answers the mediator in
+    private, the guess stays visible in the room, but must not mislead the mediator. Twins' replies to the guess are
+    omitted too.
     """
     guesses = [said for said in question.messages if said.kind == "guess"]
     replaced = {guess.id for guess in guesses if conversation.find_open_guess(guess.person) is None}

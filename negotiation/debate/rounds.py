@@ -147,7 +147,8 @@ class DebateRound:
     async def _is_outdated(self, person: str) -> bool:
         """Return whether a twin's verdict on the proposal is missing, or predates a new hard limit or project decision.
 
-        It is False if there is no proposal.
+        It is False if there is no proposal, or if the twin's last attempt ended in an error, which makes the result
+        provisional instead.
         """
         debate = self._debate
         return debate.checked is not None and await self.twins.is_outdated(person, debate.get_check(person))
@@ -180,9 +181,10 @@ class DebateRound:
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
         """Return why the room closes now, given the `result` of the latest count, or None if the room stays open.
 
-        The organiser and the deadline can close the room at any stage. Agreement among people or twins closes it too,
-        except while the mediator has yet to respond to new input, or the proposal of a planner (an outside program) has
-        so far been shown only to twins.
+        The organiser and the deadline can close the room at any stage. It closes by itself once everybody has accepted
+        the proposal or, if it does not wait for people, after any count, even one with a veto. But it does not while it
+        waits for the LLM or an import, while the mediator has yet to respond to new input, or while the proposal of a
+        planner (an outside program) has been shown only to twins.
         """
         reason = find_close_reason(debate.history, result, has_all_answers=is_agreed(debate, self.members))
         if reason in ("twins", "answered") and (debate.config.is_under_review or find_next_pass(debate)):

@@ -55,7 +55,9 @@ class Verdict(Value):
     Attributes:
         option: The option's ID.
         rating: From 0 (worst) to 5 (best). None if the twin knows nothing relevant to the option.
-        vetoes: The conflicts that make the option impossible for the person. One veto rules it out for the group.
+        vetoes: The conflicts that make the option impossible for the person. One veto rules it out for the group,
+            unless the person answers that it is possible after all, or a poll's organiser accepts a time without them.
+            A veto of an unassigned task only keeps the task from this person.
         doubts: The conflicts that are not certain, so that the person has to be asked.
         supporting: The journal IDs of the person's profile entries, earlier choices and messages or documents that
             speak for the option.
@@ -153,8 +155,8 @@ class TwinVerdicts(Value):
         has_unread: Some of the person's messages or files have not been turned into profile entries, and may state a
             relevant limit.
         is_reading: The twin was still extracting profile entries from its person's messages or files.
-        awaits_text: The room should wait for that extraction, because it includes a message or a few files. A room does
-            not wait for the import of a long history.
+        awaits_text: The room should wait for that extraction, because it includes a chat message or a small upload. A
+            room does not wait for a large one, such as a mail archive.
         llm_failure: Set if the LLM gave no answer, so that only code has checked the options' facts. A room also sets
             it if the twin did not answer at all.
     """
@@ -188,13 +190,13 @@ class DraftToJudge(Value):
         words: Further lines, which are not rated: the proposal's explanation, followed by the private questions that
             the mediator wants to ask other members.
         is_proposal: The draft comes from a debate, so the twin may tell the mediator why it is against the proposal.
-        may_strike: The twin may strike (reject) lines that misstate or expose its person. True if the mediator wrote
-            the draft with access to confidential notes, and no person has seen the draft yet.
+        may_strike: The twin may strike (reject) lines that misstate or expose its person. Set while the mediator's text
+            is checked, before it is posted.
         picks: If the room's question lists options, the labels of those that the proposal chooses.
         diff: If a planner (an outside program) wrote the proposal, the detailed change that the proposal summarises.
         confided: What the twin's own person has written privately to the mediator in this room.
         heard: The profile entries that this twin has passed to the mediator in this room, worded as the mediator got
-            them, so that the twin can spot a leak.
+            them, so that the twin can spot a leak. Empty unless `may_strike`.
     """
 
     options: tuple[Option, ...] = ()
@@ -216,7 +218,8 @@ class ResponseToDraft(Value):
             starts at 1 with the lines of the options, and continues through the proposal's explanation and the
             mediator's private questions (`DraftToJudge.words`).
         entries: If the twin vetoes a debate's proposal or rates it below 2, the profile entries that caused this,
-            except any that the mediator may not hear. Only entries marked `is_open` may be repeated to the group.
+            except any that the mediator may not hear. Those marked `is_open` may be repeated to the group, and an
+            `is_safety_rule` without its person's name.
     """
 
     check: TwinVerdicts

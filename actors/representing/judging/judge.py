@@ -5,7 +5,7 @@
 The *matcher* is `LlmMatcher` in `actors/representing/judging/llm.py`, whose prompt is `JUDGE_PROMPT` in
 `actors/representing/judging/prompts.py`. Without an LLM, it is `offline/matching/matcher.py`. Beside this file,
 `facts.py` compares times, costs, dishes and tasks with the person's hard limits, and `verdict.py` merges both results,
-so that no LLM can overrule a veto that code has found.
+so that the matcher cannot overrule a veto that code has found.
 
 `Twin.judge` in `actors/twin.py` is the main caller. The input and output types are in `parley/rooms/verdicts.py`.
 """
@@ -113,8 +113,10 @@ class Judge:
     async def _respond(self, request: MatchRequest) -> ResponseToDraft:
         """Return a verdict on each option in `request`, merging the LLM's rating with code's check of hard limits.
 
-        In a yes/no question, only "Yes" is rated, and "No" gets the opposite verdict. If an option has unassigned
-        tasks, the result also says how much work the person can take on.
+        Either can veto, but code wins where they disagree: the LLM cannot lift code's veto, and the LLM's veto is only
+        a doubt if code finds that a listed option respects the limit. In a yes/no question, only "Yes" is judged: "No"
+        gets 5 minus its rating, and never a veto. If an option has unassigned tasks, the result also says how much work
+        the person can take on.
         """
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
@@ -163,8 +165,8 @@ class Judge:
     ) -> MatchRequest:
         """Build the LLM's input for judging `draft`, from the person's profile, messages and files, and project notes.
 
-        To save tokens, the input has fewer entries and passages (`is_brief`) if the twin has already picked the entries
-        that matter in this debate, for its note to the mediator (`draft.heard`). A twin that may agree on its person's
+        To save tokens, the input has fewer entries and passages (`is_brief`) if `draft.heard` has the twin's note to
+        the mediator, for which it has already picked the entries that matter. A twin that may agree on its person's
         behalf always gets the full input.
 
         Args:
@@ -205,9 +207,9 @@ class Judge:
     async def _select_evidence(self, request: MatchRequest, read: Sequence[str], notable: Set[str]) -> MatchRequest:
         """Return `request`, the judging LLM's input, with the most relevant profile entries and past choices added.
 
-        Entries are limited by a token budget, but those that the twin has cited in the room are always included, since
-        the mediator may repeat them. If `request.is_brief`, the budget is smaller, and entries are ranked by `read`
-        alone. Otherwise they are ranked by the room's question too.
+        Entries are limited by a token budget. Hard limits are exempt, and so are the entries that the twin has cited in
+        the room, since the mediator may repeat them. If `request.is_brief`, the budget is smaller, and entries are
+        ranked by `read` alone. Otherwise they are ranked by the room's question too.
 
         Args:
             read: The texts to which entries should be relevant: the proposal, and other participants' messages.
