@@ -28,6 +28,9 @@ NO_OPINION = 2.5
 MAX_OPTIONS = 64
 """The most options on one list."""
 
+MAX_IDEAS = 5
+"""The most options that one twin adds to one list of a poll."""
+
 MAX_FIXED_PERIOD = timedelta(days=27)
 """The longest span that counts as a fixed date. A longer one, such as "July", is a range to choose days from."""
 

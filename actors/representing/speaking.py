@@ -23,7 +23,7 @@ from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, retry_without_passages
 from parley.llm.job import Job
-from parley.options import Option, OptionList, make_option
+from parley.options import MAX_IDEAS, Option, OptionList, make_option
 from parley.ports import ChatModel
 from parley.profile.entries import MAX_UNCONFIRMED_AGE, ProfileEntry
 from parley.profile.tastes import Preference
@@ -37,8 +37,6 @@ from parley.text.words import collect_stems
 type LogSources = Callable[[Collection[str]], Awaitable[None]]
 """Records the IDs of the profile entries and posts that are about to reach a room. See `Twin._log_sources`."""
 
-MAX_LIKES = 5
-"""The most options that one twin proposes for a poll's list, doubled if several can win. The room may add fewer."""
 
 _MAX_STATEMENT_CHARS = 2_000
 
@@ -247,13 +245,13 @@ class Speaker(ABC):
         """Return profile entries, such as "I love sushi", from which the twin proposes new options for a poll's list.
 
         No two entries name the same thing, and none names an option that the poll already has. There are at most
-        `MAX_LIKES`, or twice as many if several options can win.
+        `MAX_IDEAS`, which is all that the room accepts.
         """
         taken = {collect_stems(option.label) for option in self.question.options}
         likes = {collect_stems(get_liked(entry)): entry for entry in self._entries if get_liked(entry)}
         new = [entry for stems, entry in likes.items() if stems not in taken]
         picked = await self._pick_likes(listed, new) if new else []
-        return picked[: MAX_LIKES * min(listed.picks, 2)]
+        return picked[:MAX_IDEAS]
 
     @property
     def _may_speak(self) -> bool:

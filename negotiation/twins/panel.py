@@ -26,7 +26,7 @@ from parley.events.room import (
 )
 from parley.identity import derive_id
 from parley.llm.cause import get_llm_time
-from parley.options import Option, make_option
+from parley.options import MAX_IDEAS, Option, make_option
 from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
@@ -38,7 +38,6 @@ from parley.system.concurrency import BATCH_SIZE
 
 log = logging.getLogger(__name__)
 
-_MAX_IDEAS = 5  # of one twin for one list
 _TOPIC_CHARS = 4_000
 MAX_RENEWALS = 3  # An import can bring new limits faster than its twin judges.
 
@@ -167,7 +166,7 @@ class Panel:
         """Return what a twin adds to the open lists of a poll, by their names, with the facts that the parser reads."""
         proposed: dict[str, Sequence[Option]] = {}
         for listed in question.lists:
-            labels = [option.label for option in position.proposed.get(listed.name, ())][:_MAX_IDEAS]
+            labels = [option.label for option in position.proposed.get(listed.name, ())][:MAX_IDEAS]
             if self._config.has_debate or not (labels and listed.is_open and listed.kind == "choice"):
                 continue
 

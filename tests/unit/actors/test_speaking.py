@@ -20,6 +20,7 @@ from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, Forgotten
 from parley.journal import NewEvent, select_events
+from parley.options import MAX_IDEAS
 from parley.profile.calendars import Slot
 from parley.profile.entries import ProfileEntry
 from parley.profile.time import Availability
@@ -231,6 +232,14 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     assert not (await make_speaker(fold, DINNER).write_position("poll")).position.proposed
     opening = await make_speaker(fold, make_question(name="dinner")).write_position("poll")
     assert opening.position.text == "I love halloumi. I love sushi. I propose halloumi or sushi."
+
+
+async def test_a_twin_proposes_no_more_than_the_room_takes_even_if_several_options_win() -> None:
+    dishes = ("sushi", "satay", "halloumi", "pizza", "soup", "rice", "salad")
+    question = make_question(name="dinner")
+    question = question.replace(lists=[question.lists[0].replace(picks=3)])
+    speaker = make_speaker(make_fold(*(say(f"I love {dish}.", dish) for dish in dishes)), question)
+    assert len((await speaker.write_position("poll")).position.proposed["dinner"]) == MAX_IDEAS
 
 
 @pytest.mark.parametrize(
