@@ -24,7 +24,7 @@ class MessengerScene:
     def __init__(self, network: ChatNetwork, received: list[Incoming]) -> None:
         self.ana = network.add_user("Ana")
         self.ben = network.add_user("Ben")
-        self.group = self.ana.create_group("Choir", [self.ben])
+        self.group = self.ana.create_group("choir", [self.ben])
         self._received = received
 
     async def wait_for_incoming(self, kind: str, user: str) -> Incoming:
@@ -95,7 +95,7 @@ class MessengerContract:
     ) -> None:
         """Whoever has left must not read the group's rooms any longer."""
         ben, group = scene.ben, scene.group
-        assert await messenger.check_group(group) == "Choir"
+        assert await messenger.check_group(group) == "choir"
         assert await messenger.is_member(group, ben.id)
         assert await messenger.count_members(group) == 2
 
