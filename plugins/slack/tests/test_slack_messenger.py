@@ -13,6 +13,7 @@ import pytest
 from aiohttp import web
 
 import parley_slack
+from parley.testing.bot.messenger import MessengerContract
 from parley.testing.waiting import PATIENCE_S, wait_for
 from parley_slack import SlackSettings, connect
 from parley_slack.api import SCOPES
@@ -90,6 +91,16 @@ async def bot(slack: SlackNetwork, tmp_path: Path) -> AsyncIterator[Messenger]:
 @pytest.fixture
 def reader(bot: Messenger) -> Reader:
     return Reader(bot)
+
+
+class TestSlackMessenger(MessengerContract):
+    @pytest.fixture
+    def network(self, slack: SlackNetwork) -> SlackNetwork:
+        return slack
+
+    @pytest.fixture
+    def messenger(self, bot: Messenger) -> Messenger:
+        return bot
 
 
 # Setting up
