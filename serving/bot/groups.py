@@ -36,11 +36,11 @@ _WELCOME_OFFLINE = (
 _NOT_LEARNING = (
     "I keep only members' questions, and their replies under them. Shall twins also learn from all that members who "
     "have joined write here? Then nobody has to tell their twin again. Whoever linked this group can join, and then "
-    "tap the button or say /learn on. Nobody else's messages are ever stored."
+    "tap the button or say /learn on. Nobody else's messages are kept."
 )
 _LEARNING = (
     "Twins now learn from all that members who have joined write here, until the owner says /learn off. "
-    "Nobody else's messages are stored."
+    "Nobody else's messages are kept."
 )
 _TERMS = (
     "Your twin is an AI that learns from what you tell it here, and negotiates for you. Everybody in the group reads "
