@@ -12,7 +12,7 @@ from parley.errors import LlmError, RequestError
 from parley.identity import fit_title
 from serving.api.schema import convert_validation_error
 from serving.bot import conversation, deciding, groups, inbox, own_data, plan, posts, room_cards
-from serving.bot.context import OUTDATED, BotMember, ChatBot
+from serving.bot.context import NOT_ALLOWED, OUTDATED, BotMember, ChatBot, describe_refusal
 from serving.bot.messenger import ChatOutage, ChatRefusal, Incoming, identify_button
 from serving.bot.screen import ON_REPLY, Card
 
@@ -151,7 +151,7 @@ def _explain_refusal(update: Incoming) -> str:
         return "Only those who take part in that question can reopen it."
     if update.command in ("close", "cancel"):
         return "Only whoever asked the question, or the group's owner, can do that."
-    return "You cannot do that. It may have been erased, or you may no longer take part."
+    return NOT_ALLOWED
 
 
 async def _tell(bot: ChatBot, update: Incoming, result: str) -> None:
@@ -279,7 +279,7 @@ async def _send_or_confide(member: BotMember, update: Incoming, name: str, *argu
         return await _ACTIONS[name](member, update, *arguments)
     except (RequestError, ValidationError) as error:
         refusal = error if isinstance(error, RequestError) else convert_validation_error(error)
-        return await conversation.confide(member, update, cause=str(refusal))
+        return await conversation.confide(member, update, cause=describe_refusal(refusal))
 
 
 async def _route_group(
