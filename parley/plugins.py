@@ -25,7 +25,7 @@ class PluginError(ValueError):
 
 def list_plugins(group: PluginGroup) -> list[str]:
     """Return the names of a group's installed plug-ins in alphabetical order, without importing any."""
-    return sorted({entry.name for entry in _find_entry_points(group)})
+    return sorted(_find_entry_points(group))
 
 
 def load_plugin[T](group: PluginGroup, name: str, kind: type[T]) -> T:
@@ -35,19 +35,21 @@ def load_plugin[T](group: PluginGroup, name: str, kind: type[T]) -> T:
         kind: The class of which the plug-in must be an instance.
 
     Raises:
-        PluginError: No package or more than one has this name, importing it fails, or it is of another kind.
+        PluginError: No package has this name, the name cannot be used, importing it fails, or it is of another kind.
     """
-    found = [entry for entry in _find_entry_points(group) if entry.name == name]
-    if not found:
+    entry = _find_entry_points(group).get(name)
+    if entry is None:
         raise PluginError(f"{group} has no plug-in {name!r}. Installed are: {', '.join(list_plugins(group))}.")
 
-    packages = " and ".join(entry.dist.name for entry in found if entry.dist)
-    subject = f"The plug-in {name!r} of {packages}"
-    if len(found) > 1:
-        raise PluginError(f"{subject} is there twice. Uninstall one, or give it another name.")
+    subject = f"The plug-in {entry.name!r} of {_get_package(entry)}"
+    if name != entry.name:
+        raise PluginError(f"{subject} has the name of another plug-in. Give it one of its own.")
+    fits_in_variable = name.isidentifier() and name.islower() and "__" not in name
+    if group != "parley.parsers" and not fits_in_variable:  # Parsers have no settings.
+        raise PluginError(f"{subject} needs a name in lower case with single underscores, which settings can hold.")
 
     try:
-        target = found[0].load()
+        target = entry.load()
         plugin = target() if isinstance(target, type) else target
     except (Exception, SystemExit) as cause:  # Some modules exit when something is missing.
         raise PluginError(f"{subject} cannot be loaded. {type(cause).__name__}: {cause}") from cause
@@ -63,11 +65,26 @@ def load_plugins[T](group: PluginGroup, kind: type[T]) -> dict[str, T]:
         try:
             loaded[name] = load_plugin(group, name, kind)
         except PluginError as error:
-            log.warning("a plug-in is left out", extra={"error": str(error)})
+            log.warning(f"The plug-in {name!r} is left out. `parley doctor` says why.", extra={"error": str(error)})
     return loaded
 
 
 @cache
-def _find_entry_points(group: PluginGroup) -> tuple[EntryPoint, ...]:
-    """Read the installed packages' metadata, once in each process: a new plug-in needs a restart."""
-    return tuple(entry_points(group=group))
+def _find_entry_points(group: PluginGroup) -> dict[str, EntryPoint]:
+    """Read the installed packages' metadata, once in each process: a new plug-in needs a restart.
+
+    If two plug-ins have one name, Parley's own keeps it, or else that of the first package in the alphabet. The other
+    is listed as "name (package)", and cannot be loaded.
+    """
+    found = {}
+    entries = sorted(
+        entry_points(group=group), key=lambda entry: (_get_package(entry) != "parley", _get_package(entry))
+    )
+    for entry in entries:
+        name = f"{entry.name} ({_get_package(entry)})" if entry.name in found else entry.name
+        found[name] = entry
+    return found
+
+
+def _get_package(entry: EntryPoint) -> str:
+    return entry.dist.name if entry.dist else ""

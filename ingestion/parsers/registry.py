@@ -48,7 +48,7 @@ def ask_parser[**P, T](method: Callable[P, T], *args: P.args, **kwargs: P.kwargs
         return method(*args, **kwargs)
     except MemoryError:  # A later parser could take a chat for the uploader's own text.
         raise
-    except Exception as error:  # noqa: BLE001
+    except (Exception, SystemExit) as error:  # noqa: BLE001
         log.warning("a parser failed to look at a file", extra={"error": f"{method}: {type(error).__name__}"})
         return None
 
@@ -129,7 +129,7 @@ def _reject_on_error(name: str) -> Generator[None]:
         raise RejectedInputError(
             "too_large", f"{name!r} needs more memory than is available.", "Split the file."
         ) from cause
-    except Exception as cause:
+    except (Exception, SystemExit) as cause:  # An exit would end the worker of everybody's imports.
         kind = type(cause).__name__  # The message could contain personal data.
         log.warning("Unexpected parser error", extra={"error": kind}, exc_info=True)
         raise RejectedInputError(

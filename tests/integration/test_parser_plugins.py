@@ -64,7 +64,7 @@ class Failing(Drawing):
         raise KeyError(data)
 
     def select_members(self, members):
-        raise KeyError(members)
+        raise SystemExit(members)
 """
 IMPORT = """
 import json
@@ -81,7 +81,7 @@ print(json.dumps([sources, unpacker.left_out]))
 
 
 def test_outside_formats_unpack_as_they_declare_beside_faulty_plugins(tmp_path: Path) -> None:
-    offered = {"drawing": "Drawing", "talk": "Talk", "failing": "Failing", "missing": "Missing"}
+    offered = {"drawing": "Drawing", "talk": "Talk", "failing": "Failing", "missing": "Missing", "text": "Drawing"}
     write_package(tmp_path / "installed", "outside", OUTSIDE, {"parley.parsers": offered})
     files = {
         "long.talk": "Ben: Hello\n" * 50 + "Ben: See menu.md",
@@ -109,7 +109,7 @@ def test_outside_formats_unpack_as_they_declare_beside_faulty_plugins(tmp_path: 
 
 
 def test_a_checkout_without_entry_points_says_how_to_install_it(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("parley.plugins._find_entry_points", lambda _: ())
+    monkeypatch.setattr("parley.plugins._find_entry_points", lambda _: {})
     registry.load_parsers.cache_clear()
     with pytest.raises(RejectedInputError, match="not installed") as rejection:
         registry.validate_file("notes.md", b"I love tea.", 100)

@@ -59,12 +59,19 @@ def test_a_broken_plugin_is_named_and_left_out(install: Install, source: str, re
         load_plugin(GROUP, "bad", Fraction)
 
 
-def test_of_two_plugins_with_one_name_neither_is_used(install: Install) -> None:
-    install("parley_numbers", HALF, half="HALF")
+def test_of_two_plugins_with_one_name_only_the_second_is_left_out(install: Install) -> None:
     install("parley_halves", HALF, half="HALF")
-    assert load_plugins(GROUP, Fraction) == {}
-    with pytest.raises(PluginError, match="of parley_halves and parley_numbers is there twice"):
-        load_plugin(GROUP, "half", Fraction)
+    install("parley_numbers", HALF, half="Fraction")
+    assert load_plugins(GROUP, Fraction) == {"half": Fraction(1, 2)}
+    with pytest.raises(PluginError, match="'half' of parley_numbers has the name of another"):
+        load_plugin(GROUP, list_plugins(GROUP)[1], Fraction)
+
+
+@pytest.mark.parametrize("name", ["OneHalf", "one-half", "one__half"])
+def test_a_name_that_no_setting_could_hold_is_refused(install: Install, name: str) -> None:
+    install("parley_numbers", HALF, **{name: "HALF"})
+    with pytest.raises(PluginError, match="needs a name in lower case"):
+        load_plugin(GROUP, name, Fraction)
 
 
 def test_an_unknown_name_is_answered_with_the_known_ones(install: Install) -> None:
