@@ -8,11 +8,11 @@ import json
 import logging
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Protocol
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
+from pydantic.dataclasses import dataclass
 
 from ingestion.connectors.host import ConnectorHost
 from ingestion.parsers.base import RejectedInputError
@@ -23,7 +23,13 @@ from parley.settings.groups import CIDR_LIST_PATTERN
 
 
 class FetchedFile(Value):
-    """A file to import like an upload. `own` is True if the user wrote it all, and None if that varies."""
+    """A file to import like an upload.
+
+    Attributes:
+        name: Its extension helps to choose the parser, which `media_type` does not.
+        own: True only if the person wrote every word: then all its authors count as them. With None, it is read like
+            their own upload: messages go by their authors, and a plain text is theirs. With False, they are asked.
+    """
 
     name: str
     media_type: str
@@ -139,7 +145,7 @@ class ConnectorKind:
         extra: For Parley's own kinds, the key in `parley.extras.EXTRAS` of their SDK.
 
     Raises:
-        ValueError: The form has a field that is a model or an enum, or does not start with a public one.
+        ValueError: A type is wrong, or the form has a model, an enum or an alias, or starts with a secret.
     """
 
     title: str
@@ -156,9 +162,10 @@ class ConnectorKind:
     extra: str | None = None
 
     def __post_init__(self) -> None:
-        """Refuse a form that could expose a secret: in a nested model, or as the connection's name."""
-        if "$defs" in self.schema or self.name_field in self.secrets:
-            raise ValueError(f"{self.form.__name__} must hold no model or enum, and its first field no secret.")
+        """Refuse a form that could expose a secret: in a nested model, under a second name, or as the connection's."""
+        has_alias = any(field.validation_alias for field in self.form.model_fields.values())
+        if "$defs" in self.schema or has_alias or self.name_field in self.secrets:
+            raise ValueError(f"{self.form.__name__} must hold no model, enum or alias, and its first field no secret.")
 
     @cached_property
     def schema(self) -> dict[str, Any]:
@@ -172,8 +179,10 @@ class ConnectorKind:
 
     @property
     def secrets(self) -> set[str]:
-        """The fields that hold a `SecretStr`, which Pydantic marks as write-only. It may be optional, or in a list."""
-        return {name for name, field in self.schema["properties"].items() if '"writeOnly"' in json.dumps(field)}
+        """The fields that hold one of Pydantic's secret types. It may be optional, or in a list."""
+        # Pydantic marks `SecretStr` and its subclasses as write-only, but not the generic `Secret[str]`.
+        marked = {name for name, field in self.schema["properties"].items() if '"writeOnly"' in json.dumps(field)}
+        return marked | {name for name, field in self.form.model_fields.items() if "Secret[" in repr(field.annotation)}
 
 
 def parse_config[W: ConnectorConfig](model: type[W], config: Mapping[str, Any]) -> W:

@@ -63,8 +63,9 @@ class Connectors:
             steps += declared.setup
             for failure in error.errors():
                 variable = "__".join(map(str, ["PARLEY_CONNECTORS", kind, *failure["loc"]])).upper()
-                is_missing = failure["type"] == "missing"
-                steps.append(f"Set {variable}." if is_missing else f"Correct {variable}. {describe_failure(failure)}")
+                # Every member sees these steps, and a validator's own message may quote the operator's secret.
+                reason = "" if "error" in failure.get("ctx", {}) else f" {describe_failure(failure)}"
+                steps.append(f"Set {variable}." if failure["type"] == "missing" else f"Correct {variable}.{reason}")
         return [*steps, "Restart Parley."] if steps else []
 
     def validate_connection(
@@ -119,7 +120,11 @@ class Connectors:
 
     async def fetch(self, kind: str, values: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Call `Connector.fetch`. It raises only the two errors that are documented there."""
-        return await self._call(kind, values, lambda connector, config: connector.fetch(config, cursor))
+
+        async def fetch_and_validate(connector: Connector[Any, Any], config: ConnectorConfig) -> FetchResult:
+            return FetchResult.model_validate(await connector.fetch(config, cursor))
+
+        return await self._call(kind, values, fetch_and_validate)
 
     async def write(self, kind: str, values: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
         """Call `Connector.write`. Raises like `fetch`."""
@@ -138,7 +143,7 @@ class Connectors:
             return await asyncio.wait_for(use(connector, config), self.kinds[kind].timeout_s)
         except (RejectedInputError, IngestionError):
             raise
-        except Exception as error:  # noqa: BLE001
+        except (Exception, SystemExit) as error:  # noqa: BLE001
             raise retryable_error(f"The source could not be read ({type(error).__name__})") from None
 
     def _require_ready(self, kind: str) -> ConnectorKind:

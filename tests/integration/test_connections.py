@@ -10,12 +10,12 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from struct import pack
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
-from pydantic import SecretStr, create_model
+from pydantic import Field, Secret, SecretStr, create_model, field_validator
 
-from ingestion.connectors.base import ConnectorConfig, FetchedFile, FetchResult
+from ingestion.connectors.base import ConnectorConfig, ConnectorSettings, FetchedFile, FetchResult
 from ingestion.connectors.builtin import WEBSITE, IcalConfig
 from ingestion.connectors.kinds import Connectors
 from ingestion.parsers.base import RejectedInputError
@@ -67,16 +67,46 @@ def test_rejected_secret_is_not_echoed() -> None:
     assert "not-a-session-but-secret" not in f"{rejection.value} {rejection.value.what_to_do}"
 
 
-@pytest.mark.parametrize("secret", [SecretStr, SecretStr | None, list[SecretStr]], ids=str)
+@pytest.mark.parametrize("secret", [SecretStr, SecretStr | None, list[SecretStr], Secret[str]], ids=str)
 def test_every_field_that_holds_a_secret_is_stored_apart(secret: Any) -> None:
     form = create_model("Form", __base__=ConnectorConfig, name=str, token=secret)
     assert replace(WEBSITE, form=form).secrets == {"token"}
 
 
-@pytest.mark.parametrize("fields", [{"token": SecretStr}, {"name": str, "account": IcalConfig}], ids=["name", "nested"])
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"token": SecretStr},
+        {"name": str, "account": IcalConfig},
+        {"name": str, "token": (SecretStr, Field(alias="apiToken"))},
+    ],
+    ids=["name", "nested", "alias"],
+)
 def test_a_form_that_would_show_a_secret_is_refused(fields: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="no secret"):
         replace(WEBSITE, form=create_model("Form", __base__=ConnectorConfig, **fields))
+
+
+@pytest.mark.parametrize(
+    "wrong", [{"export_hint": ("Export it.",)}, {"every_s": timedelta(1)}, {"settings": IcalConfig}]
+)
+def test_a_declaration_with_a_wrong_type_does_not_load(wrong: dict[str, Any]) -> None:
+    with pytest.raises(ValueError, match=next(iter(wrong))):
+        replace(WEBSITE, **wrong)
+
+
+def test_members_do_not_read_a_validators_words_about_the_operators_key() -> None:
+    class Careless(ConnectorSettings):
+        key: str
+
+        @field_validator("key")
+        @classmethod
+        def refuse(cls, key: str) -> str:
+            raise ValueError(f"{key} is not a key")
+
+    settings = load_settings(connectors={"careless": {"key": "hunter2"}})
+    connectors = Connectors(settings, {"careless": replace(WEBSITE, settings=Careless)})
+    assert connectors.list_setup_steps("careless") == ["Correct PARLEY_CONNECTORS__CARELESS__KEY.", "Restart Parley."]
 
 
 def test_a_wrong_setting_is_named_without_its_value() -> None:
@@ -97,8 +127,10 @@ def test_a_wrong_setting_is_named_without_its_value() -> None:
         (Mock(side_effect=KeyError("hunter2")), RejectedInputError, "does not load (KeyError)"),
         (lambda *_: Mock(fetch=Mock(side_effect=KeyError("hunter2"))), IngestionError, "not be read (KeyError)"),
         (lambda *_: Mock(fetch=lambda *_: asyncio.Event().wait()), IngestionError, "not be read (TimeoutError)"),
+        (lambda *_: Mock(fetch=AsyncMock(side_effect=SystemExit)), IngestionError, "not be read (SystemExit)"),
+        (lambda *_: Mock(fetch=AsyncMock(return_value=None)), IngestionError, "not be read (ValidationError)"),
     ],
-    ids=["import", "build", "fetch", "hang"],
+    ids=["import", "build", "fetch", "hang", "exit", "no result"],
 )
 async def test_a_faulty_plugin_fails_its_poll_without_quoting_a_secret(
     connector: Any, kind_of_error: type[Exception], message: str

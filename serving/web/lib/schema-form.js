@@ -62,7 +62,10 @@ const flag = (label) => (checked) => {
  */
 const choice = (label, pairs) => (value) => {
   const unlisted = value != null && !pairs.some(([known]) => known === value);
-  return control(label, select("", unlisted ? [[value, value], ...pairs] : pairs, { chosen: value }));
+  const element = select("", unlisted ? [[value, value], ...pairs] : pairs, { chosen: value });
+  return control(label, element, (text) =>
+    text ? (pairs.find(([known]) => String(known) === text)?.[0] ?? text) : null,
+  );
 };
 
 /** @type {(label: string, attributes?: Attributes) => Control} */
@@ -162,7 +165,7 @@ export function listChoices(property) {
   if (schema["x-choices"]) return schema["x-choices"].map(([value, label]) => [value ?? "", label]);
   const values = schema["x-currency"] ? Object.keys(CURRENCIES) : schema.enum;
   if (!values) return null;
-  const choices = values.map((value) => [value, capitalise(value.replaceAll("_", " "))]);
+  const choices = values.map((value) => [value, capitalise(String(value).replaceAll("_", " "))]);
   const isNullable = property.anyOf?.some((variant) => variant.type === "null");
   return isNullable ? [["", "Any"], ...choices] : choices;
 }
