@@ -1,5 +1,7 @@
 """Run a real server for a test, with its embedded databases in a folder of its own. This needs the `embedded` extra.
 
+    from parley.client import Client
+
     with ScriptedEndpoint() as llm, running_server(tmp_path, **llm.environment, **SINGLE_PROCESS) as server:
         with Client(server.url) as api:
             api.put_person("ana", name="Ana")
