@@ -69,6 +69,12 @@ WITH readmitted AS (
 INSERT INTO bot_member (service, project, person, transaction_id)
 VALUES (%(service)s, %(project)s, %(person)s, %(transaction_id)s) ON CONFLICT DO NOTHING;
 
+-- Whoever became a member by joining in a group has 'group on SERVICE' in place of an invitation link.
+-- name: drop_earlier_bot_member
+DELETE FROM bot_member b USING project_member m
+WHERE (b.service, b.project, b.person) = (%(service)s, %(project)s, %(person)s)
+  AND (m.project, m.person) = (b.project, b.person) AND m.link IS DISTINCT FROM 'group on ' || b.service;
+
 -- Its room may have been erased, or may never have opened.
 -- name: bot_post
 SELECT chat, message, coalesce(person, ''), p.room, post, question, thread FROM bot_post p

@@ -158,6 +158,10 @@ class BotStore:
         """Record that a member of a project has joined in the chat. That ends with their membership."""
         await self._execute("add_bot_member", project=project, person=person)
 
+    async def drop_earlier_member(self, project: str, person: str) -> bool:
+        """Forget that a member has joined in the chat, unless that made them a member. Return whether it did forget."""
+        return bool(await self._execute("drop_earlier_bot_member", project=project, person=person))
+
     async def find_post(self, chat: str, message: str) -> GroupPost | None:
         """Return what a group's message became, if anything."""
         return await self._fetch_record(GroupPost, "bot_post", chat=chat, message=message)
@@ -169,6 +173,10 @@ class BotStore:
     async def find_thread(self, chat: str, room: str) -> str:
         """Return the group's topic in which a room was asked for, or ""."""
         return await self._fetch_value("bot_thread", chat=chat, room=room) or ""
+
+    async def is_asked_in(self, chat: str, room: str) -> bool:
+        """Return whether a message in a group has opened a room."""
+        return await self._fetch_value("bot_thread", chat=chat, room=room) is not None
 
     async def list_open_rooms(self, chat: str) -> list[str]:
         """List the IDs of the open rooms that were asked for in a group."""

@@ -24,6 +24,10 @@ UPDATE bot_member m SET service = g.service FROM bot_group g WHERE g.project = m
 ALTER TABLE bot_member ALTER service SET NOT NULL,
     DROP CONSTRAINT bot_member_pkey, ADD PRIMARY KEY (project, person, service);
 
+-- Leaving a group ends only a membership that began there. Until now, every group had made its project.
+UPDATE project_member m SET link = 'group on ' || b.service FROM bot_member b
+WHERE (b.project, b.person) = (m.project, m.person) AND m.link IS NULL;
+
 ALTER TABLE bot_post ADD COLUMN service text;
 UPDATE bot_post SET service = CASE WHEN starts_with(chat, '!') THEN 'matrix' ELSE 'telegram' END;
 ALTER TABLE bot_post ALTER service SET NOT NULL,

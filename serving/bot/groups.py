@@ -44,9 +44,9 @@ _LEARNING = (
 )
 _TERMS = (
     "Your twin is an AI that learns from what you tell it here, and negotiates for you. Everybody in the group reads "
-    "what it says, also those who have not joined. It passes on ordinary wishes and plans, and labelled guesses "
-    "at your view. Matters of health, money or faith go only to the mediator, another AI, and without their cause. "
-    "It asks before it speaks from a file."
+    "what it says, also those who have not joined, and so do any members of the project elsewhere. It passes on "
+    "ordinary wishes and plans, and labelled guesses at your view. Matters of health, money or faith go only to the "
+    "mediator, another AI, and without their cause. It asks before it speaks from a file."
 )
 _MODES = {"speak_for_me": "Speak for me", "settle_for_me": "Speak, and settle small things", "only_vote": "Only vote"}
 _TERMS_OF_SETTLING = (
@@ -66,6 +66,10 @@ _LINK_TERMS = (
 _ANONYMOUS = "That has not counted, because I cannot tell who sent it. Please send it under your own name."
 _LINK_ACCOUNT_FIRST = (
     "For a new project, say /link alone. To link a project of yours, first send me /account CODE in a direct chat."
+)
+_ATTACHED = (
+    "This group is linked to an existing project. While I am here, everybody in the group can join it, and then read "
+    "its plan and its debates. Its members elsewhere read what you ask and post in it."
 )
 _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
 
@@ -96,8 +100,8 @@ async def _attach(bot: ChatBot, update: Incoming) -> None:
         await bot.answer(update, bot.spell(_LINK_ACCOUNT_FIRST))
         return
     await member.access.require(owns_project("id"), id=update.words)
-    if not await bot.store.attach_group(update.chat, update.words, update.thread):
-        await bot.answer(update, "That project has a group on this chat service already.")
+    is_linked = await bot.store.attach_group(update.chat, update.words, update.thread)
+    await bot.answer(update, _ATTACHED if is_linked else "That project has a group on this chat service already.")
 
 
 async def show_group(bot: ChatBot, chat: str) -> None:
@@ -180,7 +184,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
 
     # Being in the group is their invitation. Their choice comes before their seats, so that their twin speaks at once.
     await end_guest_consent(member.uid, group.project, bot.services)
-    await bot.services.memberships.join(group.project, member.uid, needs_invitation=False)
+    await bot.services.memberships.join(group.project, member.uid, f"group on {bot.service}", needs_invitation=False)
     await bot.store.add_member(group.project, member.uid)
     await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
     await update_awaited(bot, chat)
@@ -239,9 +243,15 @@ async def invite_to_page(member: BotMember, update: Incoming) -> str:
     return "" if owned else "Only a project's owner invites people to the page. Or add them to the group."
 
 
-async def leave(member: BotMember, group: LinkedGroup) -> None:
-    """Take somebody who is no longer in a group out of its project, even if they are signed out or suspended."""
+async def leave(member: BotMember, group: LinkedGroup) -> str:
+    """Undo the joining of somebody who is no longer in a group, even if they are signed out or suspended.
+
+    Whoever was a member before stays one. Otherwise a group's administrator could expel the project's owner.
+    """
+    if await member.bot.store.drop_earlier_member(group.project, member.uid):
+        return f"You have left the group of “{group.title}”. You stay in the project, and get its questions here."
     await depart(group.project, Left(person=member.uid), member.bot.services)
+    return f"You have left “{group.title}”. " + member.bot.spell("Your twin stays here until you /erase it.")
 
 
 async def count_awaited(bot: ChatBot, chat: str) -> int | None:

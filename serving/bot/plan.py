@@ -52,9 +52,9 @@ async def show_group_plan(member: BotMember, update: Incoming) -> str:
 
     rooms = {part.room_id for part in (*plan.open, *plan.decisions)}
     hidden = {room for room in rooms if not await is_shown(bot, update.chat, room)}
-    # Only those who joined in the chat have agreed that it reads a task which they have added.
-    added = [task for task in plan.tasks if task.added_by and not task.is_done]
-    hidden |= {task.room_id for task in added if task.added_by not in group.joined}
+    # Only those who joined in the chat have agreed that it reads a task which they have added or taken.
+    tasks = [task for task in plan.tasks if not task.is_done]
+    hidden |= {task.room_id for task in tasks if {task.added_by, task.owner} - {None, *group.joined}}
     await bot.open_screen(update.chat, thread=update.thread).show(
         "plan", {update.id: _build_plan(member, plan, update.words, hidden, is_for_group=True)}
     )

@@ -215,8 +215,9 @@ def _identify_edition(state: RoomState, withdrawal: int) -> str:
 async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | None:
     """Return what a group gets in place of a room that it may not read, or None if it may.
 
-    Only those who joined in the chat have agreed that it reads their words. So the card is empty if somebody else
-    asked the question. It is also empty for a room with guests, which nobody in the group can mend.
+    Only those who joined in the chat have agreed that it reads their words. So the card, which repeats the
+    question, is empty unless one of them asked it there. It is also empty for a room with guests, which nobody in the
+    group can mend.
     """
     try:
         await bot.messenger.check_group(chat)
@@ -230,7 +231,8 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
     others = set(people).difference(group.joined)
     if not question.admits_guests and all(map(is_pseudonym, others)):
         return None
-    if question.admits_guests or question.opened_by not in group.joined:
+    is_asked_here = question.opened_by in group.joined and await bot.store.is_asked_in(chat, view.id)
+    if question.admits_guests or not is_asked_here:
         return Card([])
     if view.status == "closed":
         return Card([Titled(question.text, _CLOSED_ELSEWHERE)], on_reply=("comment", view.id))

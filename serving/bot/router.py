@@ -326,8 +326,7 @@ async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None
     if update.kind == "moved":
         await bot.store.change_group(group.replace(chat=update.text))
     elif update.kind == "left" and member and member.uid in group.joined:
-        await groups.leave(member, group)
-        return f"You have left “{group.title}”. " + bot.spell("Your twin stays here until you /erase it.")
+        return await groups.leave(member, group)
     elif update.kind == "left":
         await groups.update_awaited(bot, update.chat)
     elif update.kind == "edit":

@@ -336,3 +336,49 @@ def test_a_room_with_somebody_on_the_page_stays_in_the_direct_chats_and_the_grou
     ana.say(group, "/plan")
     see(ben, group, "Not all of the plan is for this chat")
     assert "Karaoke" not in ben.dump(group)
+
+
+def attach_group(club: Club) -> tuple[str, str, list[ChatUser]]:
+    """Link a group to a project that Ana owns on the page. Return both IDs, and Ana and Ben, who have joined."""
+    ana, ben = club.admins.pop(), club.network.add_user("Ben")
+    owner, project = f"ana-{ana.id}", f"choir-{ana.id}"
+    club.api.put_person(owner, name="Ana")
+    club.api.put_project(project, title="Choir", members=[owner])
+    ana.say(ana.open_direct(), f"/account {club.api.create_bot_code(owner).code}")
+    group = ben.create_group("Singers", [ana])
+    ana.say(group, f"/link {project}")
+    ana.say(ana.id, "/start")
+    tap(ana, ana.id, "Speak for me")
+    join(ben, group)
+    return project, group, [ana, ben]
+
+
+def test_leaving_a_group_ends_only_a_membership_that_began_there(club: Club) -> None:
+    project, group, (ana, ben) = attach_group(club)
+    members = club.api.get_project(project).members
+    ask(club, ana, group)
+
+    ana.leave(group)  # or Ben, whose group it is, removes her
+    see(ana, ana.id, "You have left")
+    assert club.api.get_project(project).members == members
+    see(ana, ana.id, "Proposal: Karaoke", "Agree")
+    wait_for(lambda: "Karaoke" not in ben.dump(group), "the group no longer reads her room")
+
+    ben.leave(group)
+    see(ben, ben.id, "You have left")
+    assert club.api.get_project(project).members == members[:1]
+
+
+def test_the_groups_plan_names_nobody_who_has_not_joined_there(club: Club) -> None:
+    project, group, (ana, ben) = attach_group(club)
+    owner = club.api.get_project(project).owner
+    club.api.put_person("wanda", name="Wanda")
+    club.api.join_project(project, "wanda")
+    club.api.add_task(project, label="Book the hall", person=owner)
+    task = club.api.add_task(project, label="Print the posters", person=owner)
+    club.api.mark_task(project, task.id, is_mine=False, person=owner)
+    club.api.mark_task(project, task.id, is_mine=True, person="wanda")
+
+    ana.say(group, "/plan")
+
+    assert "Wanda" not in see(ben, group, "Book the hall: Ana").text

@@ -72,6 +72,8 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     be_told(ana_again, of_ana_again, "You own no project with that ID")
     ana_again.say(group, f"/link {project}")
     of_cleo = join(cleo, group)
+    ana_again.say(of_ana_again, "/start")
+    tap(ana_again, of_ana_again, "Speak for me")
     assert len(both.api.get_project(project).members) == 3
     ana_again.say(third := ana_again.create_group("Third", [cleo]), f"/link {project}")
     see(ana_again, third, "has a group on this chat service already")
@@ -100,6 +102,7 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     for user, chat in (*members, (ana_again, of_ana_again)):
         see(user, chat, "Decided: Karaoke")
     assert "Karaoke" not in ben.dump(group) + cleo.dump(group)
+    assert "What shall we do?" not in cleo.dump(group)  # It was asked in the other group.
     of_others = ben.dump(of_ben) + cleo.dump(of_cleo) + ben.dump(group) + cleo.dump(group)
     assert [secret for secret in ("tinnitus", "your van", "repossessed") if secret in of_others] == []
 

@@ -132,6 +132,7 @@ async def test_the_bots_rows_of_an_earlier_version_get_the_service_of_their_ids(
             account = await store.find_account(user=ids["user"])
             assert (account.person, account.session) == (name, "chat bot")
             assert [(group.chat, group.joined) for group in await store.list_groups()] == [(ids["chat"], (name,))]
+            assert not await store.drop_earlier_member(name, name)  # Leaving the group still ends their membership.
             assert await store.find_post(ids["chat"], "post")
             assert await store.find_message(ids["chat"], "sent")
             assert await store.is_handled(name)
