@@ -319,7 +319,7 @@ class JourneyContract:
         ben.say(group, "/withdraw", see(ben, group, "Is there a bus?").id)
         wait_for(lambda: "bus?" not in cleo.dump(group), "the comment is deleted")
 
-        ben.leave(group)
+        club.api.leave_project(club.find_project(), "benedict")
         ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
         see(ben, of_ben, "tells the group none of it")
 
