@@ -8,14 +8,12 @@ from zoneinfo import ZoneInfo
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from negotiation.corrections import read_correction
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
 from negotiation.own_view import OwnView
 from negotiation.poll.state import Poll
 from negotiation.poll.view import PollView
-from negotiation.questions.interface import QuestionParser
 from negotiation.questions.understanding import Understanding, describe_understanding
 from negotiation.records import build_record, describe_for_person
 from negotiation.room_state.conversation import Contribution
@@ -35,7 +33,7 @@ from parley.events.room import (
 )
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.journal import StoredEvent, select
-from parley.options import Option, OptionList, join_facts
+from parley.options import Option, join_facts
 from parley.plan import Decision
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.debate import Message
@@ -56,7 +54,6 @@ from parley.rooms.public import (
 )
 from parley.rooms.public_debate import EndedLine, PublicDebate
 from parley.rooms.public_poll import PublicPoll
-from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CountRetried,
@@ -262,10 +259,6 @@ class RoomView:
     def own(self) -> OwnView:
         """What the room holds of the reader's own: their verdicts, questions and messages."""
         return OwnView(self._history, self.reader)
-
-    async def read_correction(self, lists: Sequence[ListRequest], parser: QuestionParser) -> Sequence[OptionList]:
-        """Read the lists that an organiser would put in place of the room's. Raises RequestError (400)."""
-        return await read_correction(self.config, lists, parser)
 
     def show_to(self, reader: Reader) -> "RoomView":
         """Return the same room as another reader may see it."""
