@@ -23,7 +23,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.ports import ChatModel, Embedder, MemoryStore
 from parley.records import Memory
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Rejoinder, SpeakingMode
+from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
@@ -73,7 +73,6 @@ class ProfileTwin:
         now: datetime,
         model: ChatModel | None = None,
         matcher: OptionMatcher | None = None,
-        mode: SpeakingMode = "speak_for_me",
     ) -> None:
         self.person = person
         self._jobs = build_twin_jobs(model)
@@ -85,7 +84,7 @@ class ProfileTwin:
 
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
-        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode, releases_all=True)
+        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode="speak_for_me", releases_all=True)
         self._selector = EntrySelector(fold)
         self._judge = self._jobs.build_judge(
             matcher or build_matcher(model), fold, self._load_namespace, self._selector
