@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import yaml
 from jinja2 import Environment, PackageLoader
 
 from scenarios.reporting import Figures
@@ -53,7 +54,7 @@ class Report:
         self._links[label].append({"page": page, "count": len(rooms), **tables["rooms"][:1].to_pylist()[0]})
 
     def write(self, arms: Sequence[StudyArm[Any]], analysis: Analysis) -> None:
-        """Write report.html, and each of its plots as an SVG file."""
+        """Write report.html, and each of its plots as an SVG file. The folder must already have resolved.yaml."""
         reference = "the baseline" if len(self._study.variants) > 1 else arms[0].label
         variants = {arm.label: arm.variant for arm in arms}
         titles = {"another_result": f"Share of winners that differ from {reference}", **self._study.measures}
@@ -67,7 +68,14 @@ class Report:
         for name, plot in plots.items():
             (self._folder / f"{name}.svg").write_text(plot, encoding="utf-8")
         self._render(
-            "report.html", "report.html", analysis=analysis, plots=plots, links=self._links, reference=reference
+            "report.html",
+            "report.html",
+            analysis=analysis,
+            plots=plots,
+            links=self._links,
+            reference=reference,
+            conditions=[arm.conditions[0] for arm in arms],
+            record=yaml.safe_load((self._folder / "resolved.yaml").read_bytes()),
         )
 
     def _render(self, template: str, file: str, **data: object) -> None:

@@ -40,7 +40,7 @@ def read_study(file: Path | str) -> Study | NegotiationStudy:
 
 def estimate_study(study: Study | NegotiationStudy, out: Path | str, *, cache: Path | str | None = None) -> PricedCost:
     """Estimate what `run_study` would still spend, without calling an LLM. Raises ValueError if none is configured."""
-    return PricedCost(dollars=0) if isinstance(study, Study) else _plan(study, out, cache).estimate()
+    return PricedCost(dollars=0) if isinstance(study, Study) else NegotiationRun(study, Path(out), cache).estimate()
 
 
 def describe_estimate(cost: PricedCost) -> str:
@@ -59,6 +59,8 @@ def run_study(
 ) -> StudyResults:
     """Run the rooms that are missing from the folder `out`, then write the tables and the report there.
 
+    The folder also gets resolved.yaml, a study that repeats this one, and inputs.zip with any files that it reads.
+
     Args:
         workers: For polls, the number of processes; by default only this one. For negotiations, the number of rooms
             that this process holds at once; by default 64.
@@ -75,12 +77,8 @@ def run_study(
     try:
         if isinstance(study, Study):
             return run_polls(study, Path(out), workers or 1, ray_address)
-        run = _plan(study, out, cache)
+        run = NegotiationRun(study, Path(out), cache)
         print(describe_estimate(run.estimate()), file=sys.stderr)
         return run.complete(workers, ray_address)
     except (KeyboardInterrupt, BrokenExecutor) as error:
         raise ValueError("The study was interrupted. Run the same command again to resume.") from error
-
-
-def _plan(study: NegotiationStudy, out: Path | str, cache: Path | str | None) -> NegotiationRun:
-    return NegotiationRun(study, Path(out), Path(cache or Path(out, "responses")))

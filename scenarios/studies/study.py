@@ -15,6 +15,7 @@ from scenarios.simulation.room import NOW
 from scenarios.studies.mistakes import StudyMistake, blame, describe_error, list_keys
 from scenarios.studies.plugins import Plugin, find_sources, hash_source, make_importable, replace_callables
 from scenarios.studies.tables import Columns
+from scenarios.studies.version import read_version
 
 BASELINE = "baseline"
 _TAKEN_NAMES = {"variant", "seed", "with_a_winner", "tied", "another_result"}
@@ -44,11 +45,14 @@ class StudyCondition(Value):
                 metric.check("A metric is a function that takes a finished room and returns a number.", 1)
 
     def compute_fingerprint(self) -> str:
-        """Hash the settings and the plugins' code, to name saved batches."""
-        digest = sha256(self.model_dump_json().encode())
-        for source in find_sources(self.import_paths):
-            digest.update(hash_source(source).encode())
-        return digest.hexdigest()[:16]
+        """Hash Parley's version, the settings and the plugins' code, to name saved batches."""
+        code = [hash_source(source) for source in find_sources(self.import_paths)]
+        return hash_inputs(read_version(), self.model_dump_json(), code)
+
+
+def hash_inputs(*inputs: object) -> str:
+    """Return a short hash of the inputs' `repr`, to name a file after all that determines it."""
+    return sha256(repr(inputs).encode()).hexdigest()[:16]
 
 
 def check_rule(rule: str) -> None:
@@ -84,6 +88,7 @@ class BaseStudy[C: StudyCondition](Value):
         sweep: Values by field, such as `seed`, `max_proposals` or `policy.strength`. Every combination is run.
         metrics: By column name, functions from a finished room to a number or None.
         folder: Where plugin modules and people's files are looked up.
+        made_with: In a resolved study, the versions that ran it. It has no effect.
     """
 
     columns: ClassVar[Columns]
@@ -98,6 +103,7 @@ class BaseStudy[C: StudyCondition](Value):
     sweep: dict[str, Annotated[list[JsonValue], Field(min_length=1)]] = Field(default_factory=dict)
     metrics: dict[str, Plugin] = Field(default_factory=dict)
     folder: Path = Field(default_factory=Path.cwd)
+    made_with: dict[str, str | None] = Field(default_factory=dict)
 
     @abstractmethod
     def build_condition(self, fields: dict[str, Any]) -> C:
@@ -131,6 +137,22 @@ class BaseStudy[C: StudyCondition](Value):
                 section = "sweep" if is_swept else arm.variant
                 raise StudyMistake(f"in {arm.label}: {describe_error(cause)}", section, *keys) from cause
         return arms
+
+    def resolve(self) -> dict[str, Any]:
+        """Return the fields of an equal study that leaves nothing to a default, and names this version of Parley."""
+        conditions = {arm.variant: arm.conditions[0] for arm in self.list_arms()}
+        shared = type(self).model_fields.keys()
+        swept = {name.partition(".")[0] for name in self.sweep}
+        variants = {  # A variant may have a `population` of its own, which has defaults too.
+            name: own | conditions[name].model_dump(include=own.keys() & shared)
+            for name, own in {BASELINE: self.baseline, **self.what_if}.items()
+        }
+        baseline = conditions[BASELINE].model_dump(exclude=shared | swept) | variants.pop(BASELINE)
+        return self.model_dump(exclude={"folder"}) | {
+            "baseline": baseline,
+            "what_if": variants,
+            "made_with": read_version(),
+        }
 
     def _expand(self, arm: StudyArm[C], seed: JsonValue) -> C:
         """Build an arm's condition for one seed, and check its plugins."""

@@ -10,6 +10,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
+from ingestion.folders import list_files
 from parley.cost import Cost, PricedCost, sum_costs
 from parley.llm.prices import estimate_dollars
 from parley.rooms.config import WEEK_S
@@ -30,8 +31,11 @@ from scenarios.studies.negotiations.roles import RoleModels
 from scenarios.studies.negotiations.rooms import COLUMNS, NegotiationBatch, add_calls, run_room
 from scenarios.studies.negotiations.study import NegotiationStudy
 from scenarios.studies.negotiations.tasks import StudyTask
+from scenarios.studies.record import write_record
 from scenarios.studies.results import SavedBatch, StudyResults, save_batches, write_results
+from scenarios.studies.study import hash_inputs
 from scenarios.studies.tables import StudyTables, TableBuilder
+from scenarios.studies.version import read_version
 
 _ROOMS_AT_ONCE = 64  # They mostly wait for the LLM, whose queue keeps its rate limits.
 _CPUS_PER_ROOM = 0.5  # On Ray each has a process, with its own embedder.
@@ -59,17 +63,17 @@ class _SharedResponder(NamedTuple):
 
 
 class NegotiationRun:
-    """What a study still has to do in its `folder`. Responses and twins are kept in `responses`.
+    """What a study still has to do in its `folder`. Responses and twins are kept in `responses`, or else there.
 
     Raises:
         ValueError: No LLM is configured.
     """
 
-    def __init__(self, study: NegotiationStudy, folder: Path, responses: Path) -> None:
+    def __init__(self, study: NegotiationStudy, folder: Path, responses: Path | str | None) -> None:
         self._study = study
         self._folder = folder
-        self._responses = responses.resolve()
-        self._settings = _load_study_settings()
+        self._responses = Path(responses or folder / "responses").resolve()
+        self._settings = _load_study_settings(study)
         self._hash_source = cache(_hash_source)
 
         self._saved: list[SavedBatch] = []
@@ -88,13 +92,13 @@ class NegotiationRun:
         model = self._settings.model
         llm = (model.name, model.thinking, model.max_tokens)
         reader = (llm, condition.models.get("reader"), condition.instructions.get("reader"))
-        fingerprint = condition.compute_fingerprint()
+        fingerprint = (condition.compute_fingerprint(), self._settings.embedding.model)
         for number, task in enumerate(self._study.loaded_tasks * self._study.rooms):
             people = {}
             for name, source in task.sources.items():
-                digest = _hash(reader, name, self._hash_source(source), str(task.now), task.timezone)
+                digest = hash_inputs(reader, name, self._hash_source(source), str(task.now), task.timezone)
                 people[name] = self._responses / "people" / f"{digest}.json"
-            digest = _hash(fingerprint, task.model_dump_json(), [file.name for file in people.values()])
+            digest = hash_inputs(fingerprint, task.model_dump_json(), [file.name for file in people.values()])
             room = _PlannedRoom(f"{label}, room {number}", condition, task, number, people)
             yield self._folder / "batches" / f"{digest}-{number}.zip", room
 
@@ -135,10 +139,27 @@ class NegotiationRun:
                 finished = ((running.pop(done), done.result()) for done in as_completed(running))
             save_batches({file: batch.label for file, batch in batches.items()}, finished)
 
+        self._write_record()
         warnings = [f"{person.name}: {problem}" for person in people.values() for problem in person.problems]
         reading = TableBuilder(COLUMNS, {})
         add_calls(reading, (call for person in people.values() for call in person.calls), room=None)
         return write_results(self._folder, self._study, self._saved, {"calls": reading.build()["calls"]}, warnings)
+
+    def _write_record(self) -> None:
+        """Save the study with its tasks spelled out, and with the models that the settings gave it."""
+        resolved = self._study.resolve() | {
+            "tasks": [task.model_dump() for task in self._study.loaded_tasks],
+            "llm": self._settings.model.model_dump(include={"name", "thinking", "max_tokens"}),
+            "made_with": read_version() | {"embedding": self._settings.embedding.model},
+        }
+        inputs = [
+            (source.parent, source.parent / name)
+            for task in self._study.loaded_tasks
+            for source in task.sources.values()
+            if isinstance(source, Path)
+            for name in _read_source(source)
+        ]
+        write_record(self._folder, self._study, resolved, inputs)
 
     @contextmanager
     def _open_threads(self, workers: int | None) -> Generator[tuple[ThreadPoolExecutor, Responder]]:
@@ -181,12 +202,12 @@ class NegotiationRun:
         return Settings.model_validate(dict(self._settings) | {"now": task.now})
 
 
-def _load_study_settings() -> Settings:
+def _load_study_settings(study: NegotiationStudy) -> Settings:
     """Load only the settings of the models, because workers get them. Raises ValueError without an LLM."""
     own = load_settings()
     name = own.require_llm().name
     return Settings.model_construct(
-        model=own.model.replace(name=own.model.name or name),
+        model=own.model.replace(**{"name": own.model.name or name, **study.llm}),
         embedding=own.embedding,
         pause_scale=own.pause_scale,
         room=own.room.replace(answer_s=WEEK_S),  # A slow model must give the same results as its saved responses.
@@ -208,10 +229,10 @@ def _estimate_calls(room: _PlannedRoom) -> dict[Role, int]:
 
 
 def _read_source(source: str | Path) -> dict[str, bytes]:
-    """Return a person's prose, or the content of their files by name."""
+    """Return a person's prose, or the content of their files by name. As in any import, hidden ones are left out."""
     if isinstance(source, str):
         return {"": source.encode()}
-    files = filter(Path.is_file, sorted([source, *source.rglob("*")]))
+    files = [source] if source.is_file() else [file for file, _ in list_files(source, on_error=lambda *_: None)]
     return {str(file.relative_to(source.parent)): file.read_bytes() for file in files}
 
 
@@ -221,8 +242,4 @@ def _estimate_text_bytes(data: bytes) -> int:
 
 
 def _hash_source(source: str | Path) -> str:
-    return _hash({name: sha256(data).hexdigest() for name, data in _read_source(source).items()})
-
-
-def _hash(*inputs: object) -> str:
-    return sha256(repr(inputs).encode()).hexdigest()[:16]
+    return hash_inputs({name: sha256(data).hexdigest() for name, data in _read_source(source).items()})

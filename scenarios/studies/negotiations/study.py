@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from functools import cached_property
 from pathlib import Path
-from typing import Annotated, Any, ClassVar, override
+from typing import Annotated, Any, ClassVar, Literal, override
 
 import yaml
 from pydantic import Discriminator, Field, Tag, model_validator
@@ -28,6 +28,7 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
         tasks: A list, a folder of disputes, or a JSON file of HiddenBench. The fields of a single `StudyTask` may
             instead stand at the top level.
         limit: Use only the first so many tasks.
+        llm: The default model's `name`, `thinking` and `max_tokens`, in place of the configured ones.
     """
 
     columns: ClassVar[Columns] = COLUMNS
@@ -43,6 +44,7 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
 
     tasks: _Tasks
     limit: int | None = Field(default=None, ge=1)
+    llm: dict[Literal["name", "thinking", "max_tokens"], str | int | None] = Field(default_factory=dict)
 
     @cached_property
     def loaded_tasks(self) -> list[StudyTask]:
@@ -57,7 +59,7 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
 
         tasks = []
         for number, task in enumerate(given[: self.limit]):
-            people = folder / task.people if isinstance(task.people, Path) else task.people
+            people = (folder / task.people).resolve() if isinstance(task.people, Path) else task.people
             tasks.append(task.replace(name=task.name or task.question, now=task.now or self.now, people=people))
             with blame("tasks", number, "people"):
                 tasks[-1].check_people()

@@ -40,13 +40,12 @@ from scenarios.simulation.worlds import (
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "profiles"]
 
-_GENERATED_KINDS = ("random", "invented", "tasks")
 _POLIS_STATEMENTS = 8
 
 
 @dataclass(frozen=True, config=ConfigDict(extra="forbid"))
 class PopulationSource:
-    """Where a study's people come from.
+    """Where a study's people come from. The report describes each kind, in templates/populations.html.
 
     Attributes:
         kind: `random` generates ratings, `invented` twins with preferences about `things`, and `tasks` a group
@@ -71,7 +70,9 @@ class PopulationSource:
 
     def list_files(self) -> list[Path]:
         """Return the files that the population is read from, if any."""
-        return [] if self.kind in _GENERATED_KINDS else sorted(filter(Path.is_file, self.path.rglob("*")))
+        if self.kind == "polis":
+            return sorted(self.path.glob("participants-votes.csv")) or sorted(self.path.rglob("participants-votes.csv"))
+        return sorted(self.path.glob("*.json")) if self.kind == "profiles" else []
 
 
 class SampledGroup(NamedTuple):
@@ -133,9 +134,8 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         ValueError: The population's files are invalid.
         OSError: They cannot be read.
     """
-    path = source.path
-    if not path.is_dir() and source.kind not in _GENERATED_KINDS:
-        raise ValueError(f"{path} is not a folder: check the population's `path`")
+    if source.kind in ("polis", "profiles") and not source.path.is_dir():
+        raise ValueError(f"{source.path} is not a folder: check the population's `path`")
 
     match source.kind:
         case "random":
@@ -146,9 +146,9 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         case "tasks":
             return _TaskGroups(source.family)
         case "polis":
-            return _PolisPeople(path)
+            return _PolisPeople(source.path, source.list_files())
         case "profiles":
-            profiles = [Profile.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
+            profiles = [Profile.model_validate_json(file.read_bytes()) for file in source.list_files()]
             journals = {profile.person: _build_journal(profile) for profile in profiles}
             return _Twins(journals, journals.__getitem__, now)
 
@@ -216,8 +216,7 @@ class _PolisPeople:
     A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion.
     """
 
-    def __init__(self, folder: Path) -> None:
-        found = sorted(folder.rglob("participants-votes.csv"))
+    def __init__(self, folder: Path, found: Sequence[Path]) -> None:
         if not found:
             raise ValueError(f"{folder} has no Polis export: participants-votes.csv is missing")
         if len(found) > 1:
@@ -229,9 +228,7 @@ class _PolisPeople:
             rows = list(table)
 
         self._person_ids = [int(row.get("participant", line)) for line, row in enumerate(rows)]
-        self._votes = np.zeros((len(rows), len(self._names)))
-        for line, row in enumerate(rows):
-            self._votes[line] = [float(row[statement] or 0) for statement in self._names]
+        self._votes = np.array([[float(row[statement] or 0) for statement in self._names] for row in rows], ndmin=2)
         self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _POLIS_STATEMENTS).tolist()
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:

@@ -1,15 +1,16 @@
 """Run a study of polls in resumable batches and write its results."""
 
-import asyncio
 import os
 from collections.abc import Generator, Mapping
-from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor, as_completed
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
+from dataclasses import asdict
 from multiprocessing import get_context, parent_process
 from pathlib import Path
 from threading import Thread
 
 from scenarios.studies.polls.batches import PollBatch, run_batch
 from scenarios.studies.polls.study import PollCondition, Study
+from scenarios.studies.record import write_record
 from scenarios.studies.results import SavedBatch, StudyResults, save_batches, write_results
 from scenarios.studies.tables import StudyTables
 
@@ -28,6 +29,14 @@ def run_polls(study: Study, folder: Path, workers: int, ray_address: str | None)
                     pending[path] = PollBatch(arm.label, condition, rooms)
 
     save_batches({path: batch.label for path, batch in pending.items()}, _run_batches(pending, workers, ray_address))
+
+    sources = dict.fromkeys(batch.arm.conditions[0].population for batch in saved)
+    size = None if any(source.kind == "tasks" for source in sources) else PollCondition.model_fields["size"].default
+    resolved = study.resolve() | {
+        "population": asdict(study.population) | {"path": (study.folder / study.population.path).resolve()},
+        "size": study.size or size,
+    }
+    write_record(folder, study, resolved, [(source.path, file) for source in sources for file in source.list_files()])
     return write_results(folder, study, saved, shared={})
 
 
@@ -41,37 +50,22 @@ def _split_rooms(condition: PollCondition, rooms: range, folder: Path) -> dict[P
 def _run_batches(
     batches: Mapping[Path, PollBatch], workers: int, ray_address: str | None
 ) -> Generator[tuple[Path, StudyTables]]:
-    """Run batches on Ray, in this process or in a process pool, and yield each with its path as it finishes."""
+    """Run batches on Ray, in this process or in a process pool, and yield each with its path."""
     if ray_address and batches:
         from scenarios.studies import on_ray  # Ray takes a second to import.
 
         with on_ray.connect(ray_address, [batch.condition for batch in batches.values()]):
             yield from on_ray.run_tasks(run_batch, batches)
-    elif workers == 1:
-        yield from ((path, _run_here(batch)) for path, batch in batches.items())
     else:
-        pool = ProcessPoolExecutor(workers, get_context("spawn"), _exit_with_parent)
+        pool = (
+            ThreadPoolExecutor(1)  # This thread may already have an event loop, as in a notebook.
+            if workers == 1
+            else ProcessPoolExecutor(workers, get_context("spawn"), _exit_with_parent)
+        )
         try:
-            running = {pool.submit(run_batch, batch): path for path, batch in batches.items()}
-            yield from ((running.pop(done), done.result()) for done in as_completed(running))
+            yield from zip(batches, pool.map(run_batch, batches.values()), strict=True)
         finally:
             pool.shutdown(cancel_futures=True)
-
-
-def _run_here(batch: PollBatch) -> StudyTables:
-    """Run a batch in this process: in another thread if this one already has an event loop, as in a notebook."""
-    if not _has_event_loop():
-        return run_batch(batch)
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(run_batch, batch).result()
-
-
-def _has_event_loop() -> bool:
-    """Return whether an asyncio event loop is running in this thread."""
-    try:
-        return asyncio.get_running_loop().is_running()
-    except RuntimeError:
-        return False
 
 
 def _exit_with_parent() -> None:

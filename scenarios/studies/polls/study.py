@@ -13,7 +13,7 @@ from scenarios.studies.mistakes import StudyMistake, blame
 from scenarios.studies.plugins import Plugin
 from scenarios.studies.polls.populations import PopulationSource
 from scenarios.studies.polls.tables import COLUMNS
-from scenarios.studies.study import BaseStudy, StudyCondition, check_rule
+from scenarios.studies.study import BaseStudy, StudyCondition, check_rule, hash_inputs
 from scenarios.studies.tables import Columns
 
 _RESERVED_FIELDS = {
@@ -27,7 +27,6 @@ _RESERVED_FIELDS = {
     "max_proposals",
 }  # set here, interactive, or for debates
 _ONLY_POLLS = "a `population` holds only polls, without an LLM or files. Give `people` or `tasks` in its place"
-_OFFERED = ("rng",)
 
 
 class PollCondition(StudyCondition):
@@ -72,14 +71,12 @@ class PollCondition(StudyCondition):
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
             with blame("policy"):
-                self.policy.check(usage, 1, ("write_position", "judge"), _OFFERED)
+                self.policy.check(usage, 1, ("write_position", "judge"), offered=["rng"])
 
     @override
     def compute_fingerprint(self) -> str:
-        digest = sha256(super().compute_fingerprint().encode())
-        for file in self.population.list_files():
-            digest.update(bytes(file) + file.read_bytes())
-        return digest.hexdigest()[:16]
+        files = {file: sha256(file.read_bytes()).hexdigest() for file in self.population.list_files()}
+        return hash_inputs(super().compute_fingerprint(), files)
 
     @model_validator(mode="after")
     def _check_settings(self) -> Self:
@@ -130,7 +127,7 @@ class Study(BaseStudy[PollCondition]):
     @override
     def variants(self) -> dict[str, dict[str, Any]]:
         shared = {"population": asdict(self.population), **self.model_dump(include={"now", "size"}, exclude_none=True)}
-        return {name: shared | fields for name, fields in super().variants.items()}
+        return {name: shared | {"rule": "star"} | fields for name, fields in super().variants.items()}
 
     @override
     def build_condition(self, fields: dict[str, Any]) -> PollCondition:

@@ -1,15 +1,19 @@
 """Studies from Python: plugins, sweeps, tables and intervals."""
 
+import shutil
 import sys
 from collections.abc import Iterator
 from importlib import import_module
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 import pyarrow.compute as pc
 import pytest
+import yaml
 
+from parley.settings import REPOSITORY
 from scenarios.studies import Study, plugins, read_study, report, run_study
 from scenarios.studies.intervals import compare_pairs, compare_shares, estimate_share
 
@@ -88,6 +92,40 @@ def test_example_uses_all_kinds_of_plugin() -> None:
         reported = read_scores("one is demanding", person)
         assert any(reported[key] < honest[key] for key in honest.keys() & reported) == (person == "p0")
     assert 0 < found.summary["Nash rule"]["gini"] < 1
+
+
+def test_the_output_folder_alone_repeats_a_study(tmp_path_factory: pytest.TempPathFactory) -> None:
+    polis = tmp_path_factory.mktemp("polis")
+    (polis / "participants-votes.csv").write_text("0,1,2,3,4,5,6,7\n" + "1,-1,1,1,-1,1,1,-1\n" * 5)
+    (polis / ".env").write_text("A key")
+    what_if = {"worst": {"rule": "lab:worst"}, "real": {"population": {"kind": "polis", "path": str(polis)}}}
+    rooms = run_study(make_study(rooms=2, seed=7, what_if=what_if, sweep={"absent": [0, 1]}), "out").rooms
+
+    record = yaml.safe_load(Path("out/resolved.yaml").read_text())
+    assert (record["made_with"]["parley"], record["seed"], record["size"]) == (version("parley"), 7, 5)
+    assert record["baseline"]["rule"] == "star"
+    page = Path("out/report.html").read_text()
+    assert all(words in page for words in (version("parley"), "has 50 people", "voters of a Polis export"))
+    for path in (Path.cwd(), polis, REPOSITORY):
+        assert str(path) not in Path("out/resolved.yaml").read_text() + page
+
+    elsewhere = shutil.move("out", tmp_path_factory.mktemp("elsewhere") / "out")
+    shutil.rmtree(polis)
+    sys.path.remove(str(Path.cwd()))
+    del sys.modules["lab"], sys.modules["lab_helper"]
+    shutil.unpack_archive(elsewhere / "inputs.zip", elsewhere)
+    assert not list(elsewhere.rglob(".env"))
+    assert run_study(read_study(elsewhere / "resolved.yaml"), "again").rooms == rooms
+    assert yaml.safe_load(Path("again/resolved.yaml").read_text()) == record
+
+
+def test_another_version_of_parley_reuses_no_room(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    run_study(make_study(), "out")
+    monkeypatch.setattr("scenarios.studies.study.read_version", lambda: {"parley": "99.0.0", "commit": None})
+    run_study(make_study(), "out")
+    assert capsys.readouterr().err.count("Simulated 1 rooms") == 2
 
 
 def test_a_rule_plugin_chooses_the_winner() -> None:
