@@ -9,6 +9,7 @@ from importlib.metadata import metadata
 from pathlib import Path
 
 import pytest
+import yaml
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
@@ -94,8 +95,12 @@ def test_missing_extra_gives_the_install_command(
     assert f"pip install '.[{extra}]'" in capsys.readouterr().err
 
 
+def test_the_client_and_the_citation_have_the_version_of_the_project() -> None:
+    citation = yaml.safe_load((REPOSITORY / "CITATION.cff").read_text())
+    assert CLIENT["project"]["version"] == citation["version"] == PROJECT["version"]
+
+
 def test_client_distribution_has_every_module_that_it_imports(tmp_path: Path) -> None:
-    assert CLIENT["project"]["version"] == PROJECT["version"]
     assert [Requirement(line).name for line in CLIENT["project"]["dependencies"]] == ["httpx", "pydantic"]
     for name, target in CLIENT["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"].items():
         (tmp_path / target).parent.mkdir(parents=True, exist_ok=True)
