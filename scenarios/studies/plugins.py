@@ -158,7 +158,7 @@ def find_sources(paths: Iterable[str]) -> list[Path]:
     while pending:
         source = pending.pop()
         found.add(source)
-        imported = {name for file in list_source_files(source) for name in _list_imports(file.read_bytes())}
+        imported = {name for file in _list_files(source) for name in _list_imports(file.read_bytes())}
         for name in imported:
             neighbour = _find_module(source.parent, name)
             if neighbour and neighbour not in found:
@@ -172,7 +172,7 @@ def hash_source(source: Path) -> str:
     Raises:
         PluginError: It has changed since the first call, so this process would run old code under the new hash.
     """
-    digest = sha256(b"\0".join(file.read_bytes() for file in list_source_files(source))).hexdigest()
+    digest = sha256(b"\0".join(file.read_bytes() for file in _list_files(source))).hexdigest()
     if _first_hashes.setdefault(source, digest) != digest:
         raise PluginError(f"{source} has changed since it was imported. Restart Python.")
     return digest
@@ -192,10 +192,10 @@ def _locate_module(name: str) -> Path | None:
 
 def _find_module(folder: Path, name: str) -> Path | None:
     """Return the module or package of this name in a folder, if there is one, without importing it."""
-    return next((source for source in (folder / f"{name}.py", folder / name) if list_source_files(source)), None)
+    return next((source for source in (folder / f"{name}.py", folder / name) if _list_files(source)), None)
 
 
-def list_source_files(source: Path) -> list[Path]:
+def _list_files(source: Path) -> list[Path]:
     """Return the Python files of a module or package."""
     return [source] if source.suffix == ".py" and source.is_file() else sorted(source.rglob("*.py"))
 

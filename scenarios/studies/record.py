@@ -1,44 +1,26 @@
-"""Save what is needed to repeat a study: its resolved file, and the files that it has read."""
+"""Save a study with every default filled in, so that it can be repeated."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
-from zipfile import ZipFile
 
 import yaml
 from pydantic_core import to_jsonable_python
 
-from scenarios.studies.plugins import find_sources, list_source_files
-from scenarios.studies.study import BaseStudy, hash_inputs
 
-
-def write_record(
-    folder: Path, study: BaseStudy[Any], resolved: Mapping[str, object], inputs: Iterable[tuple[Path, Path]]
-) -> None:
-    """Write resolved.yaml and inputs.zip to a folder. Once the archive is unpacked there, that study runs anywhere.
+def write_record(folder: Path, home: Path, resolved: Mapping[str, object]) -> None:
+    """Write resolved.yaml to a folder. The people's files are not copied, since researchers publish that folder.
 
     Args:
-        resolved: The fields of the study file, as from `BaseStudy.resolve`. Each `Path` in them is made relative.
-        inputs: Each folder of data that the study names, with each file that is read from it. Plugins are added.
+        home: The folder of the study's own file. Paths are written relative to it.
+        resolved: The fields of the study file, as from `BaseStudy.resolve`.
     """
-    home = study.folder.resolve()
-    text = json.dumps(
-        resolved, default=lambda value: _relocate(value, home) if isinstance(value, Path) else to_jsonable_python(value)
-    )
-    (folder / "resolved.yaml").write_bytes(
-        yaml.safe_dump(json.loads(text), sort_keys=False, allow_unicode=True, width=100, encoding="utf-8")
-    )
 
-    plugins = find_sources(path for arm in study.list_arms() for path in arm.conditions[0].import_paths)
-    code = [(source.parent, file) for source in plugins for file in list_source_files(source)]
-    files = {Path(_relocate(root, home), file.relative_to(root)): file for root, file in [*inputs, *code]}
-    if files:
-        with ZipFile(folder / "inputs.zip", "w", strict_timestamps=False) as archive:
-            for name, file in files.items():
-                archive.write(file, name)
+    def convert(value: object) -> object:
+        if isinstance(value, Path):
+            return (home / value).resolve().relative_to(home.resolve(), walk_up=True).as_posix()
+        return to_jsonable_python(value)
 
-
-def _relocate(folder: Path, home: Path) -> str:
-    """Return a resolved folder's path from the study's `home`, or else a name that tells nothing of the machine."""
-    return folder.relative_to(home).as_posix() if folder.is_relative_to(home) else f"inputs/{hash_inputs(folder)}"
+    fields = json.loads(json.dumps(resolved, default=convert))
+    text = yaml.safe_dump(fields, sort_keys=False, allow_unicode=True, width=100)
+    (folder / "resolved.yaml").write_text(text, encoding="utf-8")

@@ -59,7 +59,7 @@ def run_study(
 ) -> StudyResults:
     """Run the rooms that are missing from the folder `out`, then write the tables and the report there.
 
-    The folder also gets resolved.yaml, a study that repeats this one, and inputs.zip with any files that it reads.
+    The folder also gets resolved.yaml, which repeats this study if it is put in `study.folder`.
 
     Args:
         workers: For polls, the number of processes; by default only this one. For negotiations, the number of rooms

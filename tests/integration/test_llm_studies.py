@@ -91,14 +91,13 @@ def test_instructions_and_models_reach_only_their_role(llm: ScriptedEndpoint) ->
     assert found.summary["liar"]["tokens"] == tokens > 0
 
 
-def test_the_output_folder_alone_repeats_a_study(
+def test_the_resolved_study_repeats_it_under_other_settings(
     llm: ScriptedEndpoint, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people = tmp_path_factory.mktemp("people")
     for name, text in PEOPLE.items():
         (people / name).mkdir()
         (people / name / "notes.md").write_text(text)
-        (people / name / ".env").write_text("Never imported")
     llm.play(YIELDS)
     monkeypatch.setenv("PARLEY_MODEL__API_KEY", "a-secret-key")
     first = run(people=people, what_if={"one": {"max_proposals": 1}})
@@ -108,13 +107,11 @@ def test_the_output_folder_alone_repeats_a_study(
     for private in ("a-secret-key", "127.0.0.1", str(people.parent)):
         assert private not in text + Path("out/report.html").read_text()
 
-    shutil.rmtree(people)
-    shutil.unpack_archive("out/inputs.zip", "out")
-    assert not list(Path("out").rglob(".env"))
+    shutil.copy("out/resolved.yaml", ".")
     llm.calls.clear()
     monkeypatch.setenv("PARLEY_MODEL__NAME", "another")
     monkeypatch.setenv("PARLEY_MODEL__MAX_TOKENS", "999")
-    again = run_study(read_study("out/resolved.yaml"), "again", cache="out/responses")
+    again = run_study(read_study("resolved.yaml"), "again", cache="out/responses")
     assert not llm.calls
     assert select(again.rooms, "winner") == ["Chess", "Sailing"]
     assert (again.rooms, again.means, again.calls) == (first.rooms, first.means, first.calls)

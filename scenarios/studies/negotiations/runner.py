@@ -152,14 +152,7 @@ class NegotiationRun:
             "llm": self._settings.model.model_dump(include={"name", "thinking", "max_tokens"}),
             "made_with": read_version() | {"embedding": self._settings.embedding.model},
         }
-        inputs = [
-            (source.parent, source.parent / name)
-            for task in self._study.loaded_tasks
-            for source in task.sources.values()
-            if isinstance(source, Path)
-            for name in _read_source(source)
-        ]
-        write_record(self._folder, self._study, resolved, inputs)
+        write_record(self._folder, self._study.folder, resolved)
 
     @contextmanager
     def _open_threads(self, workers: int | None) -> Generator[tuple[ThreadPoolExecutor, Responder]]:

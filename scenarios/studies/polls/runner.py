@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Generator, Mapping
-from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor, as_completed
 from dataclasses import asdict
 from multiprocessing import get_context, parent_process
 from pathlib import Path
@@ -36,7 +36,7 @@ def run_polls(study: Study, folder: Path, workers: int, ray_address: str | None)
         "population": asdict(study.population) | {"path": (study.folder / study.population.path).resolve()},
         "size": study.size or size,
     }
-    write_record(folder, study, resolved, [(source.path, file) for source in sources for file in source.list_files()])
+    write_record(folder, study.folder, resolved)
     return write_results(folder, study, saved, shared={})
 
 
@@ -50,7 +50,7 @@ def _split_rooms(condition: PollCondition, rooms: range, folder: Path) -> dict[P
 def _run_batches(
     batches: Mapping[Path, PollBatch], workers: int, ray_address: str | None
 ) -> Generator[tuple[Path, StudyTables]]:
-    """Run batches on Ray, in this process or in a process pool, and yield each with its path."""
+    """Run batches on Ray, in this process or in a process pool, and yield each with its path as it finishes."""
     if ray_address and batches:
         from scenarios.studies import on_ray  # Ray takes a second to import.
 
@@ -63,7 +63,8 @@ def _run_batches(
             else ProcessPoolExecutor(workers, get_context("spawn"), _exit_with_parent)
         )
         try:
-            yield from zip(batches, pool.map(run_batch, batches.values()), strict=True)
+            running = {pool.submit(run_batch, batch): path for path, batch in batches.items()}
+            yield from ((running.pop(done), done.result()) for done in as_completed(running))
         finally:
             pool.shutdown(cancel_futures=True)
 
