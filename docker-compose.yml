@@ -68,7 +68,7 @@ services:
 
   app:
     build: .
-    image: parley:0.6.0
+    image: parley:0.7.0
     pull_policy: build
     init: true
     shm_size: 1gb

@@ -20,7 +20,7 @@ auth:
   ssh_user: parley
 
 docker:
-  image: parley:0.6.0
+  image: parley:0.7.0
   container_name: parley
   pull_before_run: false
   run_options:
