@@ -142,7 +142,9 @@ def _read_answer(request: ParseRequest, answer: QuestionOutput) -> ParsedQuestio
     source = f"{request.question}\n{request.description}"
 
     if not request.lists:
-        lists = [_read_list(output, answer, request) for output in answer.lists]
+        # A bare "Who does what?" lists nothing to share out. The mediator names the tasks.
+        outputs = [output for output in answer.lists if output.options or output.kind != "tasks"]
+        lists = [_read_list(output, answer, request) for output in outputs]
         prepare_lists(lists, None, request)  # so that the model can correct what a room would refuse
     elif len(answer.lists) == len(request.lists):
         lists = [_read_given(*pair, answer, request) for pair in zip(request.lists, answer.lists, strict=True)]

@@ -31,7 +31,7 @@ class Understanding(Value):
     )
     unused: tuple[str, ...] = Field(
         default=(),
-        description="Parts of the question that the room does not apply; the result is provisional until the planner "
+        description="Parts of the question that a poll does not apply; the result is provisional until the planner "
         "confirms or corrects the understanding.",
     )
 
@@ -49,11 +49,12 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     if config.is_read_offline and any(listed.kind == "choice" for listed in question.lists):
         notes.append("Assumed: the best-liked option wins.")
 
+    unused = () if config.has_debate else config.unused  # A mediator reads the whole question.
     lines = [f"{listed.name}: {_describe_list(listed, question)}" for listed in question.lists]
     if question.period:
         lines.append(f"period: {question.period.describe()}")
     lines += notes
-    lines += [f"not used: {part}" for part in config.unused]
+    lines += [f"not used: {part}" for part in unused]
     if any(option.facts.meetings for option in question.options):
         lines.append(f"times are those of {describe_zone(question.timezone)}")
 
@@ -65,7 +66,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         notes=tuple(notes),
         rules=question.rules,
         topics=question.topics,
-        unused=config.unused,
+        unused=unused,
     )
 
 

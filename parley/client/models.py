@@ -2992,7 +2992,7 @@ class Understanding(Model):
     topics: list[Literal["food", "place"]] = Field(default_factory=list)
     """Whether it counts as about `food`, and about a `place` or an activity."""
     unused: list[str] = Field(default_factory=list)
-    """Parts of the question that the room does not apply; the result is provisional until the planner confirms or
+    """Parts of the question that a poll does not apply; the result is provisional until the planner confirms or
     corrects the understanding.
     """
 

@@ -123,7 +123,7 @@ class RoomConfig(RoomTerms):
         open_to_members: It was opened for all members of its project, so later members may take a seat.
         has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
         paired_draws: Random draws do not depend on the rule, so that simulations can compare rules.
-        unused: Parts of the question that the room does not apply. They make the result provisional.
+        unused: Parts of the question that code does not apply. A mediator observes them, and a poll is provisional.
         opener: A hash of the program that opened the room, if no person did.
         from_message: The ID of the project's message that became its question, if any.
         redacted_from: The original hash, if an erasure has changed the configuration.

@@ -211,9 +211,12 @@ async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) ->
     request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
     with pytest.raises(LlmUnavailable):
         await parser.parse(make_parse_request(request, environment))
-    request = request.replace(lists=[make_list("dinner", *MENU)])
+    request = request.replace(lists=[make_list("dinner", *MENU)], mode="poll")
     config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
     assert "not used: any time, price or rule" in describe_understanding(config).text
+
+    debate = describe_understanding(config.replace(mode="debate"))
+    assert (debate.unused, "not used" in debate.text) == ((), False), "its mediator reads the whole question"
 
 
 async def test_a_remote_call_has_its_own_callers_deadline() -> None:

@@ -43,6 +43,12 @@ async def test_facts_that_no_rule_could_read_are_kept() -> None:
     assert (parsed.parsed_by, parsed.unused) == ("model", ("Dogs come too",))
 
 
+async def test_who_does_what_needs_no_list_of_tasks() -> None:
+    offered = {"name": "place", "options": [ROMA, LOTUS]}
+    parsed = await parse("Roma or Lotus? And who does what?", {"lists": [offered, {"name": "jobs", "kind": "tasks"}]})
+    assert ([listed.name for listed in parsed.lists], parsed.unused) == (["place"], ())
+
+
 async def test_a_mere_day_is_a_meeting_only_if_the_question_decides_whether_it_happens() -> None:
     day = meeting("2026-06-13T00:00", "2026-06-14T00:00")
     menu = await parse("Roma or Lotus on the 13th?", choice(ROMA, LOTUS, occasion=day))
