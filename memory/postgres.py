@@ -471,7 +471,7 @@ def _translate_error(cause: psycopg.Error) -> SyncError | RequestError:
     if cause.diag.constraint_name == "refuse_stale_plan":
         return PlanConflict("The plan has changed in the meantime.")
     if cause.diag.constraint_name == "refuse_crossed_closing":
-        return ClosingConflict("The room has changed in the meantime.")
+        return ClosingConflict("The question has changed in the meantime.")
 
     if isinstance(cause, psycopg.errors.ForeignKeyViolation):
         return RequestError(

@@ -77,7 +77,7 @@ def _derive_key(history: RoomHistory, submission: Submission) -> str:
     earlier = len(history.list_submitted(submission.person, submission.kind))
     if earlier >= _MAX_SUBMISSIONS and not isinstance(submission, Left | Removed):  # Nobody can use up their removal.
         problem = f"The limit of {_MAX_SUBMISSIONS} submissions is reached."
-        raise RequestError(problem, 409, "Ask the question again in a new room.")
+        raise RequestError(problem, 409, "Ask it again as a new question.")
     return derive_id("submission", str(earlier), submission.model_dump_json()).hex
 
 

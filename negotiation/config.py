@@ -216,7 +216,7 @@ def _check_terms(request: RoomRequest) -> None:
     """Raise RequestError if the voting rule is unknown, or if the terms involve an outsider where none can be."""
     if request.ends and request.admits_guests:
         raise RequestError(
-            "a room that changes the plan admits no guests, because only members read the plan",
+            "a question that changes the plan admits no guests, because only members read the plan",
             what_to_do="leave out admits_guests and follows, or invite them to the project",
         )
     if request.rule is not None:
@@ -276,10 +276,10 @@ def _check_people(request: RoomRequest, environment: RoomEnvironment) -> None:
     """Raise RequestError unless the participants are known, distinct, and from 1 to `MAX_PARTICIPANTS` in number."""
     people = request.participants
     if not people:
-        raise RequestError("the room has no participants", what_to_do="name at least one participant")
+        raise RequestError("the question has no participants", what_to_do="name at least one participant")
     if len(people) > MAX_PARTICIPANTS:
         raise RequestError(
-            f"{len(people)} people are too many for one room", what_to_do=f"name at most {MAX_PARTICIPANTS}"
+            f"{len(people)} people are too many for one question", what_to_do=f"name at most {MAX_PARTICIPANTS}"
         )
 
     if duplicate := find_duplicate(people):

@@ -358,7 +358,9 @@ class Rooms:
         else:
             events = await self._journal.read_room(address)
         if not events:
-            raise RequestError(f"There is no room {room!r}.", 404, "Check its link or ID. It may have been deleted.")
+            raise RequestError(
+                f"There is no question {room!r}.", 404, "Check its link or ID. It may have been deleted."
+            )
         return events
 
     async def _read_if_valid(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:

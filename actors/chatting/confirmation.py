@@ -25,7 +25,7 @@ LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
 
 USE_THE_PAGE = (
     "For advice, ask “Thai or pizza?” or press “Recommend”. For how I voted, press “Explain a result”. "
-    "To open a room, vote or change your profile, use the page."
+    "To ask your group, vote or change your profile, use the page."
 )
 USE_THE_FORM = "use the form for limits"
 NOTHING_RECORDED = "I have noted nothing new."

@@ -60,8 +60,8 @@ _STEPS: dict[type[Tool], str] = {
     Recommend: "Weighing options against your tastes and limits",
     AskTeam: "Preparing a question for the others' twins",
     OfferGroupQuestion: "Preparing a question for the group",
-    OfferComment: "Preparing a comment for the room",
-    ExplainDecision: "Reading the room's record",
+    OfferComment: "Preparing a comment for the group",
+    ExplainDecision: "Reading the record",
     ListWaiting: "Checking your inbox",
 }
 _DEFAULT_STEP = "Reading your profile"
@@ -164,7 +164,7 @@ class Toolbox:
         except RequestError as error:
             return [ToolResult(str(error))]
         except NoWorkspace:
-            return [ToolResult("Without a server, I have no rooms or inbox to look up.")]
+            return [ToolResult("Without a server, I have no decisions or inbox to look up.")]
         except RetrievalError:
             return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
 
@@ -267,7 +267,7 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
 
     if omitted := ranked[_MAX_OPTIONS:]:
-        yield ToolResult(f"The room shows {len(omitted)} more options.")
+        yield ToolResult(f"The page shows {len(omitted)} more options.")
 
 
 def _describe_verdict(verdict: Verdict) -> tuple[str, Collection[str]]:

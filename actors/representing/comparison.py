@@ -63,7 +63,7 @@ class Comparison:
 
     points: Sequence[BriefPoint] = ()
     unrelated: frozenset[str] = frozenset()
-    if_none: str = "None found in what members let their twins repeat. To learn more, ask the twins or open a room."
+    if_none: str = "None found in what members let their twins repeat. To learn more, ask the twins or the group."
 
 
 class SideOutput(Value):

@@ -39,7 +39,7 @@ _CAUTIONS: dict[Caution, str] = {
     ),
     "not_compared": (
         "During this import, the LLM could not compare some entries with the rest of your profile. "
-        "They count in your rooms. Your twin tries again later, and until then does not say them, "
+        "They count in your decisions. Your twin tries again later, and until then does not say them, "
         "in case one repeats a secret."
     ),
 }

@@ -42,7 +42,7 @@ class StatePosition(RoomCommand):
         if not config.has_debate:
             raise RequestError("A poll has no positions.", 409, "Vote, or write a comment.")
         if history.status != "open":
-            raise RequestError("The room is not open.", 409, "Write a comment, or ask its organiser to open it.")
+            raise RequestError("The question is not open.", 409, "Write a comment, or ask its organiser to open it.")
         text = self.text.strip()
         if not text:
             raise RequestError("A position needs words.", 422, "Say what you want, and why.")
@@ -147,7 +147,7 @@ def require_proposal(history: RoomHistory, id: str | None) -> Proposal:
 
     proposal = Debate(history).proposal
     if proposal is None:
-        raise RequestError("No proposal is ready yet.", 409, "Write a comment, or read the room again later.")
+        raise RequestError("No proposal is ready yet.", 409, "Write a comment, or look again later.")
     if id not in (None, proposal.resolution.id):
         raise RequestError("The proposal has changed.", 409, "Read it again, then agree or object.")
     return proposal
@@ -160,7 +160,7 @@ def check_closing(history: RoomHistory, request: CloseRequested) -> None:
         return
 
     if request.proposal not in (None, Debate(history).resolution_id):
-        raise RequestError("The proposal has changed.", 409, "Read it again, then close the room.")
+        raise RequestError("The proposal has changed.", 409, "Read it again, then close the question.")
 
 
 def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_group: bool) -> RoomInput:

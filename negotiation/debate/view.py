@@ -44,12 +44,12 @@ _UNDECIDED = {
     "no_options": "No proposal passed the twins' check.",
     "outdated": "The proposal's time had passed, or it or the lines of the plan that it ends had changed.",
     "incomplete": "No proposal was ready.",
-    "failed": "The room stopped after an error.",
+    "failed": "The debate stopped after an error.",
 }
 _UNREAD = {
     "refused": "The LLM's provider refused something that you or your twin wrote, so the mediator has not read it.",
     "absent": "Your twin could not check the proposal, so the mediator wrote it without anything that you confided.",
-    "closed": "The room closed before the mediator could read your last words.",
+    "closed": "The question closed before the mediator could read your last words.",
     "budget": "The LLM budget is spent, so your words wait for the mediator's next turn, or for the next day. "
     "An objection counts at once.",
     "failed": "The mediator failed, so your last words have changed nothing yet. It reads them on its next try.",
@@ -206,14 +206,14 @@ class DebateView:
         if self._history.status == "draft":
             return "This is a draft. Nobody has been asked yet."
         if self._history.is_cancelled:
-            return "The room was cancelled."
+            return "The question was cancelled."
         if self._closing:
-            return describe_firmness(self._closing) or ("" if self.proposal else "The room has decided.")
+            return describe_firmness(self._closing) or ("" if self.proposal else "The group has decided.")
 
         if self._history.waiting_for == "llm":
             return "The LLM is not available. The debate goes on when it is back."
         if self._history.waiting_for == "budget":
-            return "The LLM budget for this room is spent. The debate goes on when it renews."
+            return "The LLM budget for this question is spent. The debate goes on when it renews."
         if has_failed(debate) and debate.proposal is None:
             is_blocked = debate.phase is Phase.BLOCKED
             return _UNDECIDED[self._result.outcome] if is_blocked else "The mediator could not write a proposal."
@@ -226,7 +226,7 @@ class DebateView:
 
         failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
         if debate.phase is Phase.OVER_BUDGET:
-            failure = "The LLM budget for this room is spent, so the mediator has not revised the proposal."
+            failure = "The LLM budget for this question is spent, so the mediator has not revised the proposal."
         return f"{self._write_caveat()} {failure}".strip() or self._explain_waiting()
 
     def _write_caveat(self) -> str:
@@ -339,7 +339,7 @@ class DebateView:
 def describe_firmness(closing: Result) -> str:
     """Return code's sentence on a closing that is no firm decision, or "" for one that is."""
     if closing.outcome == "cancelled":
-        return "The room was cancelled."
+        return "The question was cancelled."
     if closing.winner is None:
         return f"Nothing was decided. {_explain_undecided(closing)}".strip()
     best_guess = "Best guess: the views of some are not known." if closing.is_best_guess else ""

@@ -17,7 +17,7 @@ from parley.rooms.proposals import Proposal, announce, make_resolution
 
 _TIME_TO_CHALLENGE = timedelta(weeks=1)
 _EXPLANATION = (
-    "A member who did not answer in person has challenged this decision. Its lines hold while this room is open. "
+    "A member who did not answer in person has challenged this decision. Its lines hold while this question is open. "
     "If it closes undecided, they end, and what they had replaced holds again."
 )
 

@@ -18,14 +18,14 @@ REASONS_FOR_NONE: dict[Outcome, str] = {
     "no_quorum": "too few people and twins took part",
     "outdated": "another decision had already changed those lines of the plan",
     "incomplete": "the count is incomplete",
-    "failed": "the room stopped after repeated errors",
+    "failed": "the poll stopped after repeated errors",
 }
 _WITHOUT_LEADER: dict[Outcome, str] = {
     "tied": "No option is ahead so far.",
     "all_vetoed": "So far, no option suits everybody.",
     "none_acceptable": "So far, none of these options will do.",
 }
-_CANCELLED = "The room was cancelled."
+_CANCELLED = "The question was cancelled."
 
 
 def write_headline(view: PollView) -> str:
@@ -38,9 +38,9 @@ def write_headline(view: PollView) -> str:
         return _CANCELLED
     if result is None:
         wait = _describe_wait(history)
-        return f"The result is secret until the room closes. {wait}" if history.is_secret else wait
+        return f"The result is secret until the question closes. {wait}" if history.is_secret else wait
     if not all(map(view.shows_option, result.adopted)):
-        return "What led has been withdrawn, so the room counts again."
+        return "What led has been withdrawn, so the votes are counted again."
 
     if history.status != "open":
         return state_poll_result(history, result)

@@ -208,7 +208,7 @@ class _Writer:
                     subjects[sentence, self._config.format_names(people)].append(self._name_subject(listed, row))
 
         lines = [sentence.format(names, _join(labels)) for (sentence, names), labels in subjects.items()]
-        return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
+        return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The page shows all votes cast by hand."]
 
     def _name_subject(self, listed: PollList, row: PollRow) -> str:
         if _is_motion(listed):
@@ -296,7 +296,7 @@ class _Writer:
             text = shorten(comment.text, _MAX_QUOTE_LENGTH, placeholder="…")
             yield f"{self._config.format_names([comment.person])}: {quote_text(text)}"
         if len(comments) > _MAX_LISTED:
-            yield "The room has the whole conversation."
+            yield "The page has the whole conversation."
 
     # What is still open
 
@@ -307,7 +307,7 @@ class _Writer:
         if result.llm_failure:
             yield _LLM_FAILURES[result.llm_failure]
         if result.is_reading and not self._is_open:
-            yield "A twin was still reading its person's files or messages when the room closed."
+            yield "A twin was still reading its person's files or messages when the question closed."
         for reason, sentence in _PENDING.items():
             if people := [check.person or "" for check in result.pending if check.kind == reason]:
                 names = "somebody" if self._config.is_secret else self._config.format_names(people)
@@ -324,21 +324,19 @@ class _Writer:
         """Say what people can do about a count that lacked something, or about a list without a winner."""
         result = self._result
         if result.llm_failure == "unavailable" and self._is_open:
-            return "People can vote meanwhile. The room counts again by itself when the LLM is back."
+            return "People can vote meanwhile. The votes are counted again when the LLM is back."
         if result.llm_failure == "over_budget" and self._is_open:
-            return (
-                "People can vote meanwhile. The room counts again when that renews, as a daily one does at 00:00 UTC."
-            )
+            return "People can vote meanwhile. It is counted again when that renews, as a daily one does at 00:00 UTC."
         if self._history.is_final:
             return ""
         if (result.llm_failure or result.awaits_text) and not self._is_open:
-            return "Any participant can reopen the room to count again."
+            return "Any participant can reopen the question to count again."
 
         if result.best_attended:
             which = "it" if len(result.best_attended) == 1 else "one of these"
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
         if result.outcome in ("no_opinion", "no_quorum") and not self._is_open:
-            return "Any participant can reopen the room and vote."
+            return "Any participant can reopen the question and vote."
         outcomes = [listed.outcome for listed in self._state.lists if listed.outcome and listed.kind != "tasks"]
         return next(filter(None, map(_NEXT_STEPS.get, outcomes)), "")
 
@@ -355,7 +353,7 @@ class _Writer:
         config = self._config
         if config.question.project_context.ends and not self._is_open:
             verb = "ends" if self._result.ends else "does not end"
-            yield f"This {verb} what the room was opened to change in the plan."
+            yield f"This {verb} what the question was meant to change in the plan."
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."
         if config.removed:  # The words are the same whether or not they had a veto.

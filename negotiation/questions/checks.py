@@ -23,7 +23,7 @@ def prepare_lists(lists: Sequence[OptionList], period: Period | None, request: P
         RequestError: There are too many lists, or a fact is invalid (400).
     """
     if len(lists) > MAX_LISTS:
-        raise RequestError(f"{len(lists)} lists are too many for one room", what_to_do=f"give at most {MAX_LISTS}")
+        raise RequestError(f"{len(lists)} lists are too many for one question", what_to_do=f"give at most {MAX_LISTS}")
     if sum(listed.kind == "tasks" for listed in lists) > 1:
         raise RequestError("there are several lists of tasks", what_to_do="put all tasks on one list")
 

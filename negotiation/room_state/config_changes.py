@@ -111,7 +111,7 @@ def check_can_join(config: RoomConfig) -> None:
     """Raise RequestError (409) if the room has no free seat."""
     limit = _count_seats(config)
     if len(config.question.participants) >= limit:
-        raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
+        raise RequestError(f"This question is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
 
 
 def was_removed(person: str, submissions: Iterable[Submission]) -> bool:
@@ -141,7 +141,7 @@ def can_leave(config: RoomConfig, person: str) -> bool:
 def check_can_remove(config: RoomConfig, person: str) -> None:
     """Raise RequestError (409) if too few voters would be left without the person. See `can_leave`."""
     if not can_leave(config, person):
-        raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
+        raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the question.")
 
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:

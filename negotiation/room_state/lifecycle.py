@@ -73,19 +73,19 @@ def admit_submission(history: RoomHistory, submission: Submission) -> list[Submi
     if isinstance(submission, PassRequested):
         _check_pass(history)
     if submission.kind == "note" and not _takes_note(history):
-        raise RequestError("The room takes no note from you now.", 409, "Send it while the room is open.")
+        raise RequestError("The mediator takes no note from you now.", 409, "Send it while the question is open.")
 
     match history.status:
         case "draft":
             if isinstance(submission, Vote | Agreed | Objected | RoomAnswer | CloseRequested | Reopened):
-                raise RequestError("The room is still a draft.", 409, "Its organiser has to confirm the question.")
+                raise RequestError("The question is still a draft.", 409, "Its organiser has to confirm it.")
             return [submission]
         case "open":
             return _admit_while_open(history, submission)
         case "closed":
             return _admit_while_closed(history, submission)
         case "cancelled":
-            raise RequestError("The room was cancelled.", 409, "Open a new one.")
+            raise RequestError("The question was cancelled.", 409, "Ask a new one.")
 
 
 def _protect_people(history: RoomHistory, submission: Submission) -> None:
@@ -97,18 +97,20 @@ def _protect_people(history: RoomHistory, submission: Submission) -> None:
     match submission:
         case CloseRequested():
             advice = "Put it to the people." if history.is_under_review else "Wait for their answers."
-            problem = "A planner's room closes only once all have agreed, or at its deadline."
+            problem = "A planner's question closes only once all have agreed, or at its deadline."
             raise RequestError(problem, 409, f"{advice} To withdraw it, cancel it.")
         case DeadlineChanged(closes_at=closes_at) if closes_at < (find_deadline(history) or closes_at):
-            raise RequestError("The deadline of a planner's room is never brought forward.", 409, "Give a later one.")
+            raise RequestError(
+                "The deadline of a planner's question is never brought forward.", 409, "Give a later one."
+            )
         case Withdrawal(by_organiser=True):
-            raise RequestError("Nobody hides a message in a planner's room.", 409, "Ask its author to withdraw it.")
+            raise RequestError("Nobody hides a message in a planner's question.", 409, "Ask its author to withdraw it.")
         case Removed(from_project=False) | GuestsAdmitted() | GroupSizeChanged() if not has_guests:
             raise RequestError(
-                "All members, and only they, decide a planner's room.", 409, "Leave its people as they are."
+                "All members, and only they, decide a planner's question.", 409, "Leave its people as they are."
             )
         case AttendanceChanged(kind="optional") if history.status == "draft":
-            raise RequestError("In a planner's room, people make only themselves optional.", 409, "Open it first.")
+            raise RequestError("In a planner's question, people make only themselves optional.", 409, "Open it first.")
 
 
 def _is_mark(submission: Submission) -> bool:
@@ -123,9 +125,9 @@ def _check_guests(history: RoomHistory) -> None:
     """
     if history.get_config().has_debate and history.list_adopted():
         raise RequestError(
-            "This room's decision was written for the project's members, so guests cannot join it.",
+            "This decision was written for the project's members, so guests cannot join it.",
             409,
-            "Invite them to the project, send them the record, or open a new room that admits guests.",
+            "Invite them to the project, send them the record, or ask a new question that admits guests.",
         )
 
 
@@ -134,7 +136,7 @@ def _check_pass(history: RoomHistory) -> None:
     if not history.get_config().has_debate:
         raise RequestError("A poll has no debate.", 409, "Vote, or write a comment.")
     if history.status != "open":
-        raise RequestError("The twins debate only while the room is open.", 409, "Ask again in a new room.")
+        raise RequestError("The twins debate only while the question is open.", 409, "Ask a new one.")
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
@@ -201,7 +203,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission) -> list[Su
             return [Reopened(person=submission.person), submission]
         case Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted():
             _refuse_if_final(history)
-            raise RequestError("The room is closed.", 409, "Reopen it first. Any participant can.")
+            raise RequestError("The question is closed.", 409, "Reopen it first. Any participant can.")
         case _:
             return [submission]
 
@@ -211,10 +213,10 @@ def _refuse_if_final(history: RoomHistory) -> None:
     if not history.is_final:
         return
     if not history.list_adopted():
-        problem = "This room settles a challenge, so it is neither reopened nor cancelled."
-        raise RequestError(problem, 409, "Ask the question in a new room.")
-    advice = "Open a new room. A member can choose “Change this” on a line of the plan, or name it in `ends`."
-    raise RequestError("This room has decided, and that is final.", 409, advice)
+        problem = "This question settles a challenge, so it is neither reopened nor cancelled."
+        raise RequestError(problem, 409, "Ask a new question.")
+    advice = "Ask a new question. A member can choose “Change this” on a line of the plan, or name it in `ends`."
+    raise RequestError("The group has decided, and that is final.", 409, advice)
 
 
 def _takes_note(history: RoomHistory) -> bool:

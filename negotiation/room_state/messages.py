@@ -94,7 +94,7 @@ def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
     for posted in history.conversation.messages:
         if posted.content.id == id and posted.person:
             return Withdrawal(person=posted.content.person, message=id, by_organiser=True)
-    raise RequestError("The room has no such message.", 404, "Use an ID from its `conversation`.")
+    raise RequestError("There is no such message.", 404, "Use an ID from its `conversation`.")
 
 
 def build_comment_events(
@@ -106,7 +106,7 @@ def build_comment_events(
     if isinstance(said, Withdrawal):
         return build_submission_events(history, said, f"withdrawal:{said.message}", clock)
     if _count_written(history, said.person) >= MAX_MESSAGES:
-        raise RequestError(f"You have written {MAX_MESSAGES} messages here.", 409, "Continue in a new room.")
+        raise RequestError(f"You have written {MAX_MESSAGES} messages here.", 409, "Continue in a new question.")
     return build_submission_events(history, said, said.id, clock)
 
 

@@ -40,13 +40,15 @@ def require_seat(config: RoomConfig, person: str) -> None:
     """Raise NotSeated (404) unless a person takes part in the room."""
     if person not in config.question.participants:
         advice = f"Its participants: GET /rooms/{config.question.room}."
-        raise NotSeated(f"{person} is not a participant of this room.", 404, advice)
+        raise NotSeated(f"{person} is not a participant in this question.", 404, advice)
 
 
 def require_speaker(config: RoomConfig, person: str | None) -> None:
     """Raise NotSeated (409) unless a person has the seat that they need to take part in the debate."""
     if person not in config.question.participants:
-        raise NotSeated("Only the room's participants take part in its debate.", 409, "Join it, or ask its organiser.")
+        raise NotSeated(
+            "Only a question's participants take part in its debate.", 409, "Join it, or ask its organiser."
+        )
 
 
 def build_seat_events(
@@ -67,13 +69,13 @@ def build_seat_events(
         return []
 
     if was_removed(join.person, submissions) and approval != "given":
-        raise RequestError("You were removed from this room.", 409, "Only its organiser can let you in again.")
+        raise RequestError("You were removed from this question.", 409, "Only its organiser can let you in again.")
     check_can_join(config)
     if approval == "needed" or (approval == "needed_if_full" and has_expected_size(config)):
         raise ApprovalNeeded
     earlier = sum(isinstance(submission, Joined) and submission.person == join.person for submission in submissions)
     if earlier >= _MAX_RETURNS:
-        raise RequestError("This person has left the room too often.", 409, "Ask the question again in a new room.")
+        raise RequestError("This person has left the question too often.", 409, "Ask it again as a new question.")
 
     named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
     key = derive_id("seat", join.person, str(earlier)).hex

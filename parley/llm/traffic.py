@@ -40,7 +40,7 @@ class LlmState(Value):
 def describe_trouble(status: str | None) -> Iterator[str]:
     """Yield a sentence for each thing that holds the LLM's work up, given the `status` of its `LlmState`."""
     if status == "down":
-        yield "The LLM is not answering. Imports and rooms wait for it, and chats only search."
+        yield "The LLM is not answering. Imports and questions wait for it, and chats only search."
     if status == "limited":
         yield "The LLM is busy, so calls wait for their turn."
 

@@ -171,7 +171,7 @@ class RoomConfig(RoomTerms):
     def poll_notice(self) -> str:
         """What a voter is told about who will see their vote."""
         if self.is_secret:
-            return "Votes are secret: yours is not shown to anybody, and the result appears when the room closes."
+            return "Votes are secret: yours is not shown to anybody, and the result appears when the question closes."
         return "Votes are public: the group sees your name and what you mark."
 
     @property

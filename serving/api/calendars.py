@@ -32,7 +32,7 @@ async def get_room_calendar(services: Services, access: Access, id: Uid) -> byte
     events = list_events(decision) if decision else []
     if not events:
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
-        raise RequestError("The room has not decided on a time.", 409, advice)
+        raise RequestError("The group has not decided on a time.", 409, advice)
     return await asyncio.to_thread(render_icalendar, events)
 
 

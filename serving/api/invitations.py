@@ -157,7 +157,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
         if view.list_named_lines():
             advice = "Invite them to the project instead."
-            raise RequestError("This room changes the plan, which only members can read.", 409, advice)
+            raise RequestError("This question changes the plan, which only members can read.", 409, advice)
         if not question.admits_guests:
             await services.rooms.submit(view.id, GuestsAdmitted())
 
@@ -351,7 +351,7 @@ async def _load_invited_room(link: InvitationLink, room: str, person: str | None
         return view
 
     if view.own.was_removed:
-        raise RequestError("You can no longer join this room.", 409, _ASK_SENDER)
+        raise RequestError("You can no longer join this question.", 409, _ASK_SENDER)
     request = await services.seats.find_request(room, person or "")
     if request and request.is_declined:
         raise RequestError("The organiser has not let you in.", 409, _ASK_SENDER)

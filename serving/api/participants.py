@@ -124,7 +124,7 @@ async def _require_no_maker(person: str, view: RoomView, services: Services) -> 
     named = set(view.list_named_lines())
     decided = (line.id for decision in plan.decisions if person in decision.makers for line in decision.lines)
     if person in project.members and not named.isdisjoint(decided):
-        problem = "This room may change a decision that they made, so they must take part."
+        problem = "This question may change a decision that they made, so they must take part."
         raise RequestError(problem, 409, "They can leave it themselves, or you can cancel it.")
 
 

@@ -207,7 +207,7 @@ def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
         _build_section(
             "Open questions",
             [ReportItem(text=asked.question, room_id=asked.room_id) for asked in brief.open_questions],
-            "No room is open. A question is listed here while it waits for people.",
+            "None. A question is listed here while it waits for people.",
         ),
         _build_section("Where members agree", [_word_point(point, names) for point in brief.agreements], no_points),
         _build_section("Where members differ", [_word_point(point, names) for point in brief.differences], no_points),

@@ -184,7 +184,7 @@ async def _list_room_notices(
 
     for entry in await services.twin(uid).call(Twin.check_unused, question, holding):
         text = (
-            f"The room chose “{winner.label}”, which may conflict with "
+            f"The group chose “{winner.label}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
             "If you let your twin use it again, you can ask the group to reconsider."
         )
@@ -201,7 +201,7 @@ async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Opti
 
     text = (
         f"On “{room.title}”, "
-        f"the room chose “{winner.label}”, which is not possible for you{cause}. "
+        f"the group chose “{winner.label}”, which is not possible for you{cause}. "
         "Nothing is booked for you."
     )
     return Notice(kind="overruled", room_id=room.asked.room, project=room.asked.project, entry=entry, text=text)

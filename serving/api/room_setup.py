@@ -76,7 +76,7 @@ def require_group(request: RoomRequest) -> RoomRequest:
     """
     if len(request.participants) < 2:
         raise RequestError(
-            "A room needs at least two people.",
+            "A question needs at least two people.",
             422,
             "Ask again once somebody else takes part, or ask one person's twin for a recommendation.",
         )

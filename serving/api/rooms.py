@@ -488,7 +488,7 @@ async def get_room_details(
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
         activity = _STEPS[state.debate.step] if state.debate else _PROGRESS.get(state.phase, "Counting")
-        state.progress.text = ("The room is closing" if view.is_closing else activity) + ending
+        state.progress.text = ("The question is closing" if view.is_closing else activity) + ending
     return state
 
 
@@ -555,7 +555,7 @@ async def delete_room(services: Services, access: Access, id: Uid) -> ErasureRec
         await access.require(owns_project("id"), id=room.config.question.project)
     is_challenge = room and room.config.question.project_context.challenges
     if room and is_challenge and room.status == "open":  # Its lines would stay challenged for ever.
-        raise RequestError("This room has yet to settle a challenge.", 409, "Close it first.")
+        raise RequestError("This question has yet to settle a challenge.", 409, "Close it first.")
     return await services.hosts.erase(ErasureTarget(what="room", name=id))
 
 

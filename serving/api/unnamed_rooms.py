@@ -58,7 +58,7 @@ async def challenge_decision(services: Services, access: Access, id: Uid, room: 
         raise RequestError("The plan has no such decision.", 404, f"Take its `room_id` from GET /projects/{id}/plan.")
     told = await date_notices([decision], id, person, services)
     if obstacle := find_obstacle(decision, person, told.get(room), services.adapters.clock.now()):
-        raise RequestError(obstacle, 409, "Ask the group to change it: open a room about its lines.")
+        raise RequestError(obstacle, 409, "Ask the group to change it: choose “Change this” on one of its lines.")
     if not body.text.strip():
         raise RequestError("A challenge needs words.", 422, "Say what is wrong, or what would do.")
 

@@ -84,7 +84,7 @@ in_project = _resource_rule("project", "a member or planner of the project")
 owns_project = _resource_rule("ownership", "the project's owner")
 is_member = _resource_rule("membership", "a member of the project")
 is_invited = _resource_rule("invitation", "invited to the project")
-in_room = _resource_rule("room", "a guest of the room, or a member or planner of its project")
+in_room = _resource_rule("room", "a guest of the question, or a member or planner of its project")
 in_proposal = _resource_rule("proposal", "a guest of the proposal's room, or a member or planner of its project")
 owns_upload = _resource_rule("upload", "the upload's owner")
 owns_recommendation = _resource_rule("recommendation", "the person it was made for")
@@ -111,7 +111,7 @@ def manages_room(name: str) -> AccessRule:
         rooms = _read_ids(arguments, name)
         return len(rooms) == 1 and await access.manages_room(rooms[0])
 
-    return AccessRule("whoever opened the room, or the owner of its project", allows)
+    return AccessRule("whoever asked the question, or the owner of its project", allows)
 
 
 def can_ask_twin(name: str) -> AccessRule:

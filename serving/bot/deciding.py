@@ -46,7 +46,7 @@ _HOW_TO_CHALLENGE = (
 _HOW_TO_STATE = (
     "What do you think, and why? What you write in the next five minutes is your own answer. "
     "It goes to the mediator, an AI, and not to the group.\n"
-    "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms. "
+    "Begin with /tell to let the group read a message. Then your twin can also say it for you in later debates. "
     "Otherwise the group still sees any guess, until you withdraw it."
 )
 _HOW_TO_REMARK = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
@@ -79,7 +79,7 @@ async def close(member: BotMember, _: Incoming, room: str, proposal: str = "") -
     state = await member.call(get_room_details, room)
     may_close = state.you.may_manage and state.status == "open" and not state.config.has_planner
     if may_close and state.debate and state.debate.proposal and not proposal:
-        return member.bot.spell("The room is still open. Reply with /close to the proposal that it would adopt.")
+        return member.bot.spell("The question is still open. Reply with /close to the proposal that it would adopt.")
     await member.call(close_room, room, CloseIn(proposal=proposal if state.debate else None))
     return ""
 

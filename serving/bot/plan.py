@@ -39,7 +39,7 @@ _MARKS = {
 }
 _CALLING_OFF = "If you call it off, everybody is told. Only a new decision can bring it back."
 _OTHERS = "Also decided. To read one, add a word of its title to /plan"
-_CHALLENGED = "This decision is being challenged in an open room, and holds meanwhile."
+_CHALLENGED = "This decision is being challenged, and holds meanwhile."
 _HIDDEN = "Not all of the plan is for this chat. For the rest, send me /plan in our direct chat."
 
 

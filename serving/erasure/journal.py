@@ -53,17 +53,17 @@ _CITED_KINDS = tuple(
     kind.get_kind() for kind in (NoteAdded, MessagePosted, PassageShared, ProposalMade, ResultReached, PlanAmended)
 )
 _ADOPTED = (
-    "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
+    "What each question decided: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
     "what was erased. It stays in the plan."
 )
-_KEPT_IN_PLAN = "What the room adopted, in the project's plan and in calendars. Only another decision ends that."
+_KEPT_IN_PLAN = "What was decided, in the project's plan and in calendars. Only another decision ends that."
 _KEPT_IN_ROOMS = (
-    "In earlier rooms: sealed ratings and vetoes, and the messages and notes that people typed themselves, even if "
+    "In earlier questions: sealed ratings and vetoes, and the messages and notes that people typed themselves, even if "
     "they repeat what was erased."
 )
 _KEPT_OF_PERSON = (
-    "In earlier rooms: verdicts and marks under a pseudonym, shown to nobody; questions that the person asked; "
-    "and what others wrote about them. In a small room, others can tell whose that was."
+    "In earlier questions: verdicts and marks under a pseudonym, shown to nobody; what the person asked; "
+    "and what others wrote about them. In a small group, others can tell whose that was."
 )
 _KEPT_BY_TWINS = "Each participant's own votes, comments, confidences and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."

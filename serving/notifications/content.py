@@ -83,7 +83,7 @@ _FIXED_WORDS = {
     "conflict": (
         "Please check",
         "Something that your twin knows may conflict with this decision. "
-        "The group is not told. The room shows you what it is, and what you can do.",
+        "The group is not told. The page shows you what it is, and what you can do.",
     ),
 }
 _WHAT_TO_DO = "Mark it once it is done, move its date, or hand it back."
@@ -94,8 +94,8 @@ _TASK_WORDS = {
     "changed": ("Changed", "This task from “{source}” has changed. This message updates your calendar."),
 }
 _WAITS = {
-    "llm": "The LLM is unavailable, so nothing is final. The room counts again when it is back.",
-    "budget": "An LLM budget is spent, so nothing is final. The room counts again when it renews.",
+    "llm": "The LLM is unavailable, so nothing is final. The votes are counted again when it is back.",
+    "budget": "An LLM budget is spent, so nothing is final. The votes are counted again when it renews.",
 }
 
 
@@ -185,7 +185,7 @@ def _describe_plan_notice(notice: Notification, plan: ProjectPlan, zone: ZoneInf
     title = decision.title
     if line is None:
         heading = "Decided"
-        lines = [*(held.text for held in decision.holding), "Its room has been deleted."]
+        lines = [*(held.text for held in decision.holding), "Its question has been deleted."]
         lines += _list_choices(decision, notice.person)
     elif notice.kind in ("meeting_soon", "called_off"):
         heading = "Coming up" if notice.kind == "meeting_soon" else "Called off"
@@ -286,7 +286,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "decided" | "changed" if room.closing:
             return _describe_result(notification, room, room.closing, timezone)
         case "invited" if person in summary.voters:
-            return "You are in", "You are part of this decision, and the room has your answer."
+            return "You are in", "You are part of this decision, and your answer has arrived."
         case _:
             wait = f" {describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
             return (
@@ -307,7 +307,7 @@ def describe_wait(deadline: datetime | None, timezone: str) -> str:
         return "Your answer could change the result."
     until = deadline.astimezone(ZoneInfo(timezone))
     zone = timezone.removeprefix("Etc/")
-    return f"The room waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({zone})."
+    return f"The group waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({zone})."
 
 
 def _describe_result(notification: Notification, room: ListedRoom, closing: Closing, timezone: str) -> tuple[str, str]:

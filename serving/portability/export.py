@@ -250,11 +250,11 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 
 - `profile.md`: your values and profile entries with their source quotes, and your busy times
 - `chats.md`: every chat with your twin, and yours with other people's twins
-- `decisions.md`: what your rooms decided, and what you chose yourself
+- `decisions.md`: what your groups decided, and what you chose yourself
 - `files/`: your uploads and the files from connected sources ({sum(len(upload.files) for upload in manifest.uploads)})
 - `records/`: your projects, sources, uploads and receipts. Credentials are omitted
 - `{JOURNAL}`: all that your twin has learned, one event per line. Its memories and graph are built from these
-- `elsewhere.jsonl`: your verdicts, marks, words and private questions in rooms, your notes and messages to projects
+- `elsewhere.jsonl`: your verdicts, marks, words and private questions, and your notes and messages to projects
 - `{MANIFEST}`, `texts/`: for another Parley, which can import this zip:
 
       curl -F file=@parley-{manifest.person.uid}.zip $URL/people/{manifest.person.uid}/import"""

@@ -32,7 +32,7 @@ def _advise_sharing(settings: Settings) -> str:
         return "To share it, set `PARLEY_PUBLIC_URL` to your proxy's address, or restart with `parley serve --share`."
     return (
         "For a link that works anywhere, run `parley serve --share`, sign in with the link that it prints, "
-        "and copy a new link there. Your twin and your rooms stay."
+        "and copy a new link there. Your twin and your questions stay."
     )
 
 

@@ -25,7 +25,7 @@ def cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     """
     question = room.asked.text
     evidence = Evidence(
-        id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
+        id=room.evidence_id, source="result", quote=f"Question: {question}", whose="record", valid_from=room.evidence_at
     )
     link = PageLink(label=room.title, fragment=f"#/rooms/{room.asked.room}")
     return ToolResult(text, (evidence, *more), link)
@@ -69,7 +69,7 @@ def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, tod
     if not decision.is_firm:
         details.append("not firmly decided")
 
-    room = f"Room: {decision.title}" if decision.has_room else decision.title
+    room = f"Question: {decision.title}" if decision.has_room else decision.title
     cited = Evidence(
         id=decision.evidence_id, source="result", quote=room, whose="record", valid_from=decision.decided_at
     )

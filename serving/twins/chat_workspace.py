@@ -240,10 +240,10 @@ class ChatWorkspace:
         """Prepare the person's comment for an open room. Only they can send it. Raises RequestError (404, 409)."""
         view = await self._load_room(person, tool.room)
         if view.status != "open":
-            raise RequestError("That room is not open, so a comment would change nothing.", 409, "Ask in a new room.")
+            raise RequestError("That question is not open, so a comment would change nothing.", 409, "Ask a new one.")
 
         offered = GroupQuestion(project=view.config.question.project, room=view.id, question=tool.text)
-        text = f"Nothing is sent yet. One tap on the card below posts this in the room: “{tool.text}”"
+        text = f"Nothing is sent yet. One tap on the card below posts this as a comment: “{tool.text}”"
         return replace(quote_room(text, await load_listed_room(self._journal, view.id)), group_question=offered)
 
     async def choose(self, person: str, key: str) -> Answer:
@@ -295,12 +295,12 @@ class ChatWorkspace:
         """
         if room is None:
             if not (rooms := await self._list_recent(person)):
-                raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
+                raise RequestError("You have not been part of a decision yet.", 404, "Ask your group a question.")
             room = next((listed for listed in rooms if listed.result_version), rooms[0]).asked.room
         try:
             return await view_room(self._services, self._act_as(person), room)
         except RequestError:
-            raise RequestError("You take part in no such room.", 404, "See your projects.") from None
+            raise RequestError("You take part in no such question.", 404, "See your projects.") from None
 
     async def _cite_questions(self, questions: Sequence[Question]) -> list[ToolResult]:
         """Describe each question with a link to its room. Those whose room is gone are left out."""
@@ -369,7 +369,7 @@ def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     asked = _UNQUOTED.get(question.kind) or question.describe().partition("\n")[0]
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
-        text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
+        text = question.text + "".join(f" On the question's page, you can {answer}." for answer in question.answers)
     return quote_room(text, room, *question.evidence)
 
 
@@ -417,7 +417,7 @@ def _list_words(state: RoomState, person: str) -> Iterator[str]:
     if state.debate and state.debate.you:
         for question in state.debate.you.questions:
             asked = _UNQUOTED.get(question.kind) or question.describe()
-            yield f"You are asked in private, and can answer in the room: {asked}"
+            yield f"You are asked in private, and can answer on the question's page:{asked}"
     elif person in state.people.participants:
         yield _RESPONSES[state.you.response]
     if state.you.debate and state.you.debate.note:

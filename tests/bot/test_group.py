@@ -142,7 +142,7 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
     assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
 
     ana.say(group, "/cancel", proposal.id)
-    see(ana, of_ana, "This room has decided, and that is final.")
+    see(ana, of_ana, "The group has decided, and that is final.")
 
 
 def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:

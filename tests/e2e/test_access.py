@@ -167,7 +167,7 @@ async def test_no_entry_point_lets_a_stranger_read_a_room(
     room = club["room_id"]
     reason = assert_problem(eve.http.get(f"/rooms/{room}"), 403)["detail"]
     await assert_agents_are_refused(server, EVE, reason, "get_room", room_id=room)
-    assert "no such room" in read_tool(eve, EVE, "explain_decision", room=room)
+    assert "no such question" in read_tool(eve, EVE, "explain_decision", room=room)
     assert "What for dinner?" in read_tool(signed_in(BEN), BEN, "explain_decision", room=room)
 
 

@@ -21,7 +21,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     explained = read_tool(client, ines, "explain_decision")
     assert 'satay": ruled out (Allergic to peanut' in explained
     assert "raw fish" not in explained
-    assert "no such room" in read_tool(client, outsider, "explain_decision", room=room)
+    assert "no such question" in read_tool(client, outsider, "explain_decision", room=room)
 
     client.http.put(f"/rooms/{room}/votes/{ines}", json={"option": "sushi"}).raise_for_status()
     client.api.wait_for_room(room)

@@ -93,7 +93,7 @@ def test_a_planner_cannot_get_past_a_veto(client: ApiClient, planner: Client, cl
         lambda: planner.hide_room_message(room, said.id),
         lambda: planner.close_room(room),
     ):
-        with pytest.raises(Problem, match=r"409.*planner's room"):
+        with pytest.raises(Problem, match=r"409.*planner's question"):
             attempt()
     with pytest.raises(Problem, match="403"):
         planner.add_participant(room, helen, optional=True)

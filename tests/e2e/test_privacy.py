@@ -482,7 +482,7 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
         club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
-        assert any("In earlier rooms" in remainder for remainder in receipt["remains"])
+        assert any("In earlier questions" in remainder for remainder in receipt["remains"])
         assert len(club.ben.api.get_ballot(room, club.uid("ben"), reasons=True).verdicts) == 2
         assert "wasabi" not in club.read_room(club.ben, room)
         assert club.uid("ana") not in club.ben.http.get(f"/people/{club.uid('ben')}/disclosures").text
@@ -503,7 +503,7 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
 
         texts = [club.read_everything([room])]
         texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
-        assert "The result is secret until the room closes. Waiting for 1 more person." in texts[1]
+        assert "The result is secret until the question closes. Waiting for 1 more person." in texts[1]
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())

@@ -118,7 +118,7 @@ class JourneyContract:
         be_told(ben, direct[ben.id], "You have agreed")
         ben.say(group, "And bring socks.", revised.id)
         ana.say(group, "/close", revised.id)
-        see(ben, direct[ben.id], "The room closed before the mediator")
+        see(ben, direct[ben.id], "The question closed before the mediator")
 
         assert b"DTSTART:20260612T170000Z" in _fetch_file(ben, group, "Decided: Bowling")
         self.end_rate_limits(club)

@@ -120,7 +120,7 @@ class VolatileJournal:
         if fence is not None:
             self._leases.check(fence)
         if any(map(self._crosses_closing, events)):
-            raise ClosingConflict("The room has changed in the meantime.")
+            raise ClosingConflict("The question has changed in the meantime.")
         if any(map(self._has_stale_plan, events)):
             raise PlanConflict("The plan has changed in the meantime.")
         return [self._write(new, transaction_id) for new in events]

@@ -26,7 +26,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
     view = await load_room(id, services, access)
     state = view.build_state()
     if state.debate is None:
-        raise RequestError("This room is a poll already.", 409, "Ask its people another question.")
+        raise RequestError("This question is a poll already.", 409, "Ask its people another question.")
 
     config = view.config
     context = config.question.project_context

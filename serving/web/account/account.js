@@ -164,7 +164,7 @@ function openEraseDialog(me) {
     confirm,
     h(
       "p",
-      "Your files, your chats and everything learned from them are erased permanently. Rooms keep their decisions, with your part made anonymous.",
+      "Your files, your chats and everything learned from them are erased permanently. Decisions stay, with your part made anonymous.",
     ),
     field(`Type “${me.uid}” to confirm`, input("uid", { required: true, autocapitalize: "none" })),
     actions(h("button.primary.bad", "Erase permanently")),

@@ -20,7 +20,7 @@ import { renderDeadLink, renderSignInOptions } from "./sign-in.js";
 
 const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "::1"];
 const AS_PLANNER =
-  "It reads this project’s rooms, messages and plan, asks its twins, and makes proposals. It cannot vote.";
+  "It reads this project’s questions, messages and plan, asks its twins, and makes proposals. It cannot vote.";
 const AS_PERSON =
   "It can read and change all that your twin knows, even what is private, and write and vote in your name.";
 

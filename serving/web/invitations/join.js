@@ -77,7 +77,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
     room && title && question ? renderTitle({ title, question }, !proposal) : h("h1", title),
     status === "open" && !proposal && turnout && turnout.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
-      h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
+      h("p.lead", "The question has closed. Join to see the result, and to say if it is not possible for you."),
     h(
       ".card.stack",
       needsProvider
@@ -152,7 +152,7 @@ function renderJoinForm(me, token, invitation) {
     if (objects && invitation.room && proposal) await sendObjection(invitation.room, uid, proposal.id, data);
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
-      toast("The room closed before your answer arrived, so it was not counted.", "bad");
+      toast("The question closed before your answer arrived, so it was not counted.", "bad");
     else if (vote) toast("Your answer is in.");
     if (hasMore) showMore();
     else if (invitation.room) enter(invitation);

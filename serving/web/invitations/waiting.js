@@ -25,7 +25,7 @@ export function renderWaiting(reload, { title, mode }, signal) {
         "They have been asked to let you in. ",
         mode === "debate"
           ? "No answer of yours is kept, so please agree or object once you are in."
-          : "Any answer that you gave counts if they do so before the room closes.",
+          : "Any answer that you gave counts if they do so before the question closes.",
       ),
       h("small", "You can close this page. Your inbox will tell you when you are in."),
     ),

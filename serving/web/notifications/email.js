@@ -22,7 +22,7 @@ const KINDS = [
   ["stopped_settling", "My twin stops settling small things"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision or a task of mine changes, with a calendar update"],
-  ["reopened", "An undecided room is reopened"],
+  ["reopened", "An undecided question is reopened"],
   ["conflict", "My twin finds a conflict with a decision or with my vote"],
   ["removed", "I am removed from a decision or a project"],
 ];

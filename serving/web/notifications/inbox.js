@@ -117,7 +117,7 @@ function renderProposed(me, room) {
     h(
       ".spread",
       h("p.kicker", card.title),
-      linkRoom(room_id, isTakenFrom(title, card.headline.text) ? "Open the room" : title),
+      linkRoom(room_id, isTakenFrom(title, card.headline.text) ? "See the question" : title),
     ),
     card.notice && h("p.standing.fair", card.notice),
     renderCautions(card, debate.you),

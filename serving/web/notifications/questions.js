@@ -11,8 +11,8 @@ import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<void>} Send */
 
-const NO_ASKS_AGAIN = "If you say no, the group is asked again in a new room, without your name or your reason.";
-const ANSWER_REOPENS = "Your answer reopens the room, and may change the result.";
+const NO_ASKS_AGAIN = "If you say no, the group is asked again, without your name or your reason.";
+const ANSWER_REOPENS = "Your answer reopens the group’s question, and may change the result.";
 
 /** @param {Api.Question} question */
 function writeHeading({ kind }) {

@@ -45,7 +45,7 @@ function renderFields() {
   return [
     h(
       "p",
-      "The same people decide again, in a room that does not say who opened it. The decision holds meanwhile, and ends if they decide nothing.",
+      "The same people decide again, and are not told who asked. The decision holds meanwhile, and ends if they decide nothing.",
     ),
     field("What should change?", textBox("", { rows: 4 })),
     tick(
@@ -57,7 +57,7 @@ function renderFields() {
     tick(
       "veto",
       "Not possible for me",
-      "Then the decision ends, unless you agree to a proposal in that room or leave it to your twin.",
+      "Then the decision ends, unless you agree to a new proposal or leave it to your twin.",
     ),
   ];
 }

@@ -119,7 +119,7 @@ function renderFormerLine({ text, room_id, state, left_at, ended_by }, { decisio
     if (state === "past") return `over since ${day}`;
     if (!ended_by) return `called off on ${day}`;
     const later = decisions.get(ended_by);
-    return [`ended on ${day} by `, later ? nameDecision(later) : "a later room"];
+    return [`ended on ${day} by `, later ? nameDecision(later) : "a later decision"];
   };
   return h(
     "li.former",

@@ -42,14 +42,16 @@ export async function renderChoice(me, { id, room = "" }, label, onSaved) {
   const offersTold = !has_chosen && !room;
   const told = releases.find(({ source }) => source === TOLD);
   if (offersTold && told) told.released_to = [id];
-  const sources = createReleases(me, releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
+  const sources = createReleases(me, releases, [
+    { id, title: room ? "Allow for this question" : "Allow in this project" },
+  ]);
   const list = h(
     ".stack",
     h("h3", "What may it tell the group?"),
     sources.element,
     room &&
-      h("small", "“What you told your twin” also holds in your other rooms of this project, unless you untick it."),
-    room ? renderEffect("whoever can read this room") : renderEffect(),
+      h("small", "“What you told your twin” also holds in your other questions in this project, unless you untick it."),
+    room ? renderEffect("whoever can read this question") : renderEffect(),
   );
   const current = has_chosen ? mode : RECOMMENDED;
   const record = h("small", { role: "status" });

@@ -57,7 +57,7 @@ function renderItem(item, project) {
 /** @param {Api.LoggedDisclosure} item */
 function renderTitle({ room_id, title, question, brief }) {
   if (brief) return h("b", question ?? "A brief");
-  return title ? h("a", { href: path`#/rooms/${room_id}` }, title) : h("b", "A deleted room");
+  return title ? h("a", { href: path`#/rooms/${room_id}` }, title) : h("b", "A deleted question");
 }
 
 /** @param {string} title @param {string[]} lines */

@@ -24,7 +24,7 @@ export function renderNotices(me, room) {
       actions(
         room
           ? h("a", { href: "#/profile" }, "Your limits")
-          : h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
+          : h("a", { href: path`#/rooms/${room_id}` }, "See the question"),
         h("small", "The group does not see this."),
       ),
     );

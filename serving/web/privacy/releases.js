@@ -113,7 +113,7 @@ export function renderReleaseForm(me, releases, projects, onSaved) {
   const { element, listChanges } = createReleases(me, releases, projects);
   if (!projects.length) return h(".stack", element, h("small", "You choose that when you join a project."));
 
-  const warning = h("small", "Taking it back also hides what your twin wrote from it in that project’s rooms.");
+  const warning = h("small", "Taking it back also hides what your twin wrote from it in that project.");
   const footer = h(
     ".stack",
     { hidden: true },

@@ -34,7 +34,7 @@ export function renderMembers(me, project, load) {
     Object.keys(guests).length > 0 && [
       h("h2.kicker", "Guests"),
       renderPeople(Object.values(guests)),
-      h("small", "Guests see only the rooms in which they are asked."),
+      h("small", "Guests see only the questions that they are asked."),
       isOwner && actions(button("Invite all guests to join", () => inviteGuests(project, load))),
     ],
     h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),
@@ -105,7 +105,10 @@ const leaveProject = (me, { id, title, owner, members, names }) =>
   openFormDialog(
     `Leave ${title}?`,
     () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate("#/projects")),
-    h("p", "You leave its rooms too: your votes and limits no longer count there, and your booked times are freed."),
+    h(
+      "p",
+      "You leave its questions too: your votes and limits no longer count there, and your booked times are freed.",
+    ),
     owner === me.uid && members.length > 1 && h("p", `${names[members[1]]} becomes its owner.`),
     submitButton("Leave"),
   );

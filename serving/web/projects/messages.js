@@ -44,7 +44,9 @@ export async function createMessages({ me, id, signal }, members, isOwner) {
     renderActions: (message) => [
       message.is_yours ? renderOwnActions(message) : isOwner && renderHiding(message),
       quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to ?? ""))),
-      known.get(message.id)?.rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the room")),
+      known
+        .get(message.id)
+        ?.rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "See the question")),
     ],
   });
   const earlier = quietButton("Earlier messages", async () => {

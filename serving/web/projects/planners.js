@@ -18,7 +18,7 @@ export function renderPlanners(me, { id: project, planners }, isOwner, load) {
     openFormDialog(
       `Remove ${nameOf(planner)}?`,
       () => change(planner.id, false),
-      h("p", "It loses access at once, and its webhooks are deleted. The rooms that it opened stay."),
+      h("p", "It loses access at once, and its webhooks are deleted. The questions that it asked stay."),
       submitButton("Remove planner"),
     );
   const admit = () =>
@@ -27,7 +27,7 @@ export function renderPlanners(me, { id: project, planners }, isOwner, load) {
       (data) => change(data.get("planner").trim(), true),
       h(
         "p",
-        "It can open and read this project’s rooms, and ask every member’s twin what it may say here. It is removed when you leave.",
+        "It can ask and read this project’s questions, and ask every member’s twin what it may say here. It is removed when you leave.",
       ),
       field(
         "Planner ID",

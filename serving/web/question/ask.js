@@ -291,7 +291,7 @@ function renderPreview(
     ),
     preview.keeps_link && h("small", "The link that you shared will lead to this question too, until it expires."),
     Object.keys(guests).length > 0 &&
-      h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),
+      h("small", "Guests are not asked. To ask them too, choose “Ask them something else” on their question."),
   );
 }
 

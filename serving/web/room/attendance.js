@@ -35,7 +35,7 @@ function openAttendanceDialog({ room_id, optional, name }, people) {
   openFormDialog(
     "Who is optional?",
     save,
-    h("p", "Their scores count, but the room may choose a time at which they are busy."),
+    h("p", "Their scores count, but the group may choose a time at which they are busy."),
     withSearch(
       people.map(name),
       h(

@@ -9,7 +9,7 @@ import { describeOccasion, describeOption, isLong, isYesNo, nameRow, renderMarks
 /** @typedef {Pick<Api.OwnBallot, "sections" | "notice" | "secret">} Paper */
 
 const IDEA_HINT =
-  "These exact words become an option that everybody votes on. For a wish or a diet, write a comment in the room.";
+  "These exact words become an option that everybody votes on. For a wish or a diet, write a comment instead.";
 const IN_DOUBT = "May conflict with one of your limits. “No” rules it out.";
 const PUBLIC_VETO =
   "If you rule out an option that “may conflict”, others may guess at a limit. To stay unnamed, leave it blank: if it would win, a private question follows.";

@@ -13,7 +13,7 @@ const PAGE_SIZE = 10;
  * @param {Session} me @param {string} project
  */
 export function createRoomList(me, project) {
-  const list = h("ul.rows", { "aria-label": "Every room" });
+  const list = h("ul.rows", { "aria-label": "All questions" });
   /** @param {number} offset @returns {Promise<HTMLElement[]>} */
   const loadRows = async (offset) => {
     const rooms = await get("/rooms", { project, reader: me.uid || null, limit: PAGE_SIZE, offset });
@@ -22,7 +22,7 @@ export function createRoomList(me, project) {
     const more = h("li", quietButton("Show more", showMore));
     return [...rooms.map(renderRoomRow), ...(rooms.length === PAGE_SIZE ? [more] : [])];
   };
-  const element = h("details", h("summary", "Every room"), list);
+  const element = h("details", h("summary", "All questions"), list);
   element.addEventListener("toggle", async () => element.open && fill(list, await loadRows(0)));
   return element;
 }

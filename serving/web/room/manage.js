@@ -31,7 +31,7 @@ function createEditor(state) {
 export function renderDraft(state) {
   if (!state.may_manage) return h("p.card", "Nobody is asked until the organiser has confirmed this question.");
   const { element, save } = createEditor(state);
-  return h(".card", form(save, h("h2", "Is this what you meant?"), element, submitButton("Open the room")));
+  return h(".card", form(save, h("h2", "Is this what you meant?"), element, submitButton("Ask the group")));
 }
 
 /** @param {Room} state */
@@ -39,7 +39,7 @@ export function renderControls(state) {
   const { may_manage, may_reopen, status, config } = state;
   const managesOpenRoom = may_manage && status === "open";
   return [
-    may_reopen && button("Reopen the room", () => openReopenDialog(state)),
+    may_reopen && button("Reopen the question", () => openReopenDialog(state)),
     (managesOpenRoom || (may_manage && may_reopen)) && button("Change the options", () => openCorrectionDialog(state)),
     managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
     may_manage &&
@@ -159,7 +159,7 @@ function describeClosing(debate) {
 /** @param {Room} state */
 function openReopenDialog({ room_id, may_manage, config }) {
   openFormDialog(
-    "Reopen the room?",
+    "Reopen the question?",
     (data) => post("/rooms/{id}/reopen", { id: room_id, body: { closes_at: readDeadline(data) } }).then(announceChange),
     h(
       "p",
@@ -197,24 +197,24 @@ export function renderEndings(state, remove) {
     openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
   const cancel = async () => {
     await changeRoom(state, { cancelled: true });
-    toast("The room is being cancelled.");
+    toast("The question is being cancelled.");
   };
   return h(
     ".actions",
     state.status !== "cancelled" &&
       !state.is_final &&
-      quietButton("Cancel the room", () =>
+      quietButton("Cancel the question", () =>
         confirm(
-          "Cancel this room?",
-          "Nobody can answer or reopen it again. The room stays in the project’s list.",
+          "Cancel this question?",
+          "Nobody can answer or reopen it again. It stays in the project’s list.",
           "Cancel permanently",
           cancel,
         ),
       ),
     state.may_delete &&
-      quietButton("Delete the room", () =>
+      quietButton("Delete the question", () =>
         confirm(
-          "Delete this room?",
+          "Delete this question?",
           `Its votes, debate and record are erased for everybody.${state.is_final ? LINES_STAY : ""}`,
           "Delete permanently",
           () => remove(() => del("/rooms/{id}", { id: state.room_id })),
@@ -225,7 +225,7 @@ export function renderEndings(state, remove) {
 
 /** @param {Api.ErasureReceipt} receipt */
 export const renderDeletionReceipt = ({ remains }) => [
-  h("h1", "The room is deleted"),
+  h("h1", "The question is deleted"),
   remains.length > 0 &&
     section(
       "What may remain",

@@ -39,7 +39,7 @@ const takeSeatAway = ({ room_id, me }, uid, discard_vetoes = false) =>
 export function createParticipation(showsLink) {
   const seatOffer = h("div");
   const link = h(".stack");
-  const approval = h("small", "The room has as many people as it expects, so you are asked to let each guest in.");
+  const approval = h("small", "As many people as expected have joined, so you are asked to let each guest in.");
   const seats = h(".stack");
   const invitation = createFoldedCard(h("h2", "Invite people"), h(".stack", link, approval));
   const people = createFoldedCard(h("h2", "People"), seats);
@@ -133,7 +133,7 @@ function renderPeople(state) {
 /** @param {Room} state */
 const openLeaveDialog = (state) =>
   openFormDialog(
-    "Leave this room?",
+    "Leave this question?",
     () => takeSeatAway(state, state.me.uid).then(() => navigate("#/projects")),
     h(
       "p",
@@ -141,7 +141,7 @@ const openLeaveDialog = (state) =>
         ? "The decision stays, and its time is no longer booked for you."
         : "Your votes and limits no longer count, and nobody waits for you.",
     ),
-    submitButton("Leave the room"),
+    submitButton("Leave the question"),
   );
 
 /** @param {Room} state @param {string} uid */
@@ -155,7 +155,7 @@ const openRemovalDialog = (state, uid) =>
       "Anything that is not possible for them stays ruled out.",
     ),
     checkbox("Discard their vetoes too. They are told, and the result says so.", { name: "discard" }),
-    submitButton("Remove from the room"),
+    submitButton("Remove from the question"),
   );
 
 /** @param {Room} state @param {string} uid */

@@ -48,13 +48,16 @@ function renderOffer({ room_id, me, is_guest }, release, onAnswered) {
     else toast("Saved. You can take it back under “My twin”.");
     announceChange();
   };
-  const listeners = is_guest ? "whoever can read this room" : `this project’s ${LISTENERS}`;
+  const listeners = is_guest ? "whoever can read this question" : `this project’s ${LISTENERS}`;
   const card = h(
     ".card.stack",
     h("h3", "May your twin repeat your views from this?"),
     renderSource(me, release, null),
     h("small", `The group does not see this. If you allow it, ${listeners} may hear any of these.`),
-    actions(button(`Allow in this ${is_guest ? "room" : "project"}`, accept), quietButton("Not now", close)),
+    actions(
+      button(is_guest ? "Allow for this question" : "Allow in this project", accept),
+      quietButton("Not now", close),
+    ),
   );
   return card;
 }

@@ -79,7 +79,7 @@ export function renderLateAgreement({ room_id: id, me, may_reopen, debate }, rel
   if (debate.you.response === "agreed") return null;
   const body = { proposal: debate.proposal.id };
   const agree = () => put("/rooms/{id}/agreements/{uid}", { id, uid: me.uid, body }).finally(reload);
-  return actions(button("Agree", agree), h("small", "That reopens the room. It is adopted once all have agreed."));
+  return actions(button("Agree", agree), h("small", "That reopens the question. It is adopted once all have agreed."));
 }
 
 /** @param {string} room @param {string} suggested What the reader's twin would write. @param {boolean} isPrivate */

@@ -50,7 +50,7 @@ export async function roomView({ me, id, signal }) {
 }
 
 const renderNoAccess = () => [
-  h("h1", "You are not in this room"),
+  h("h1", "You have no access to this question"),
   h("p.lead", "To take part, ask its organiser for an invitation link. If you were removed, your inbox says so."),
   h("a.button", { href: "#/inbox" }, "Open my inbox"),
 ];

@@ -38,7 +38,7 @@ export function openVoteDialog(state, send) {
       "It replaces your twin’s scores, and your twin learns from it. ",
       state.config.is_secret ? "It is secret." : "The other participants see it.",
     ),
-    state.status === "closed" && h("p", "Casting it reopens the room."),
+    state.status === "closed" && h("p", "Casting it reopens the question."),
     state.poll?.lists.map(renderScores),
     field("Reason (optional)", input("why"), "It teaches your twin. The group does not see it, unless you post it."),
     checkbox("Post it in the conversation, with my name", { name: "post_why" }),

@@ -8,7 +8,7 @@ import { announceChange } from "./status.js";
 const CONSEQUENCE =
   "It disappears, with what an AI wrote after it. If that was a revision, the earlier proposal stands again. Votes and an adopted decision stay.";
 const KEPT_BACK =
-  "Your twin then says them to no group, and other rooms hide what it wrote from them. They still count, and the mediator may get your limits and wishes without their reasons.";
+  "Your twin then says them to no group, and what it wrote from them is hidden in other questions too. They still count, and the mediator may get your limits and wishes without their reasons.";
 const VISIBLE_ENTRIES = 5;
 
 /** @param {string} room @param {Pick<Api.PublicMessage, "id" | "kind" | "voice">} message @param {Action} onWithdrawn */

@@ -131,7 +131,7 @@ function confirmDeletion({ uid, name }, reload) {
   openFormDialog(
     `Delete ${name}’s account?`,
     () => del("/people/{uid}", { uid }).then(reload),
-    h("p", "Their twin and their files are erased. Rooms keep their results, without the name."),
+    h("p", "Their twin and their files are erased. Decisions stay, without the name."),
     actions(h("button.primary.bad", "Delete permanently")),
   );
 }

@@ -13,7 +13,7 @@ const summarise = ({ model }) => (model ? `AI model: ${model}` : "Offline mode: 
 /** @param {Api.ServerOut} server */
 function describeTrouble({ llm, llm_budget, llm_budget_notice }) {
   if (llm_budget === "spent") return llm_budget_notice;
-  if (llm?.status === "down") return "The LLM is not answering. Imports and rooms wait until it is back";
+  if (llm?.status === "down") return "The LLM is not answering. Imports and questions wait until it is back";
   if (llm_budget_notice && (llm_budget === "low" || isOperator)) return llm_budget_notice;
   return llm?.status === "limited" ? "The LLM is busy, so results take longer" : null;
 }

@@ -52,8 +52,8 @@ function renderComment(room, person, text) {
   };
   return h(
     ".card.stack.group-question",
-    { role: "group", "aria-label": "Post in the room" },
-    h("small", "Post it in the room, under your name? Of this chat, they see only:"),
+    { role: "group", "aria-label": "Post as a comment" },
+    h("small", "Post it as a comment, under your name? Of this chat, the group sees only:"),
     box,
     actions(button("Post it", send, { class: "primary" })),
   );

@@ -12,7 +12,7 @@ const ORIGINS = {
   calendar: "Your calendar",
   context: "Shared with a project",
   decision: "The plan",
-  result: "A room’s result",
+  result: "A question’s result",
 };
 
 /** @param {Api.Evidence} evidence */

@@ -29,12 +29,12 @@ export function renderTools(me, hasLlm, run) {
 /** @param {Session} me @param {RunTool} run */
 async function explainResult(me, run) {
   const rooms = (await get("/rooms", { person: me.uid, limit: 20 })).filter(isActive);
-  if (!rooms.length) return toast("You are not in a room yet.");
+  if (!rooms.length) return toast("You have not been part of a decision yet.");
   const choices = rooms.map(({ room_id, title }) => [room_id, title]);
   openFormDialog(
     "Explain a result",
     (data) => run("What was decided, and how did you vote?", "explain_decision", { room: data.get("room") }),
-    field("Room", select("room", choices)),
+    field("Question", select("room", choices)),
     submitButton("Explain"),
   );
 }

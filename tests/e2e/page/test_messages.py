@@ -70,7 +70,7 @@ def test_a_member_talks_and_raises_a_question(server: RunningServer, client: Api
     tab.press("Put to a vote", asked)
     tab.press("Ask all members")
     tab.page.get_by_role("link", name="message of").click()
-    expect(asked.get_by_role("link", name="Open the room")).to_be_visible()
+    expect(asked.get_by_role("link", name="See the question")).to_be_visible()
 
 
 def test_the_owner_hides_a_post_and_a_comment(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -394,7 +394,7 @@ def list_invited_days(mail: MailServer) -> list[str]:
 
 
 def join_late_with_a_conflict(tab: Tab, organiser: Tab) -> None:
-    tab.expect_text("The room has closed")
+    tab.expect_text("The question has closed")
     tab.type("What is your name?", "Sam")
     tab.press("Join")
     tab.expect_text("Waiting for the organiser")
@@ -469,7 +469,7 @@ def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(
         [{"name": name, "value": value, "url": str(http.base_url)} for name, value in http.cookies.items()]
     )
     tab.page.goto(str(http.base_url.join(f"/#{ana.room}")))
-    choice = tab.page.get_by_role("group", name="diary.md").get_by_label("Allow in this room")
+    choice = tab.page.get_by_role("group", name="diary.md").get_by_label("Allow for this question")
 
     tab.follow("Let your twin speak for you")
     choice.check()

@@ -275,8 +275,8 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
 
     tab.continue_as(people[0], f"rooms/{room}")
     tab.unfold("More")
-    expect(tab.page.get_by_role("button", name="Delete the room")).to_be_visible()
-    expect(tab.page.get_by_role("button", name="Cancel the room")).to_have_count(0)
+    expect(tab.page.get_by_role("button", name="Delete the question")).to_be_visible()
+    expect(tab.page.get_by_role("button", name="Cancel the question")).to_have_count(0)
 
 
 def test_a_twins_notice_is_sent_or_dismissed(

@@ -99,7 +99,7 @@ def test_a_renamed_option_of_a_draft_keeps_its_details_only_if_they_are_still_tr
     tab.press("Remove", tab.item("Stew"))
     tab.page.get_by_label("Day", exact=True).fill("2026-06-06")
     tab.check_layout("draft")
-    tab.press("Open the room")
+    tab.press("Ask the group")
     expect(tab.page.get_by_role("radiogroup")).to_have_count(3)
     expect(tab.page.get_by_text("6 Jun, 13:00")).to_have_count(1)
     [dishes] = keyless_client.room(room)["understanding"]["lists"]

@@ -48,5 +48,5 @@ def test_a_guest_is_let_in_invited_and_removed(server: RunningServer, tab: Tab) 
         expect(tab.page.get_by_role("dialog")).to_have_count(0)
         assert choir.uid("gus") not in choir.read(room)["people"]["participants"]
         visit(tab, choir, "gus", f"{server.url}/#/rooms/{room}")
-        tab.expect_text("You are not in this room")
+        tab.expect_text("You have no access to this question")
         assert "403" in tab.errors.pop()

@@ -74,7 +74,7 @@ async def test_closing_counts_the_proposal_that_was_shown_and_tells_who_was_not_
 
     assert await close(room) == "We have pizza."
     assert len(room.mediator.briefings) == 1
-    assert await read_notice(room, "ben") == "The room closed before the mediator could read your last words."
+    assert await read_notice(room, "ben") == "The question closed before the mediator could read your last words."
     assert await read_notice(room, "ana") == ""
 
 
@@ -430,7 +430,7 @@ async def test_words_beyond_a_budget_are_tried_again_each_day_until_it_has_renew
 
 async def test_a_first_pass_beyond_the_budget_is_no_outage_and_is_held_later():
     room = await start(LlmOverBudget("The budget is spent."), PIZZA)
-    assert (await room.read()).notice == "The LLM budget for this room is spent. The debate goes on when it renews."
+    assert (await room.read()).notice == "The LLM budget for this question is spent. The debate goes on when it renews."
 
     assert (await room.pause()).proposal
 

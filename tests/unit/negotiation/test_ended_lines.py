@@ -41,7 +41,7 @@ async def test_a_motion_ends_lines_unless_it_is_refused(group: Group, answer: st
     result = await group.submit(room, CloseRequested())
 
     assert (result.winner.label, result.ends) == (answer, (LINE,) if is_ended else ())
-    assert ("This ends what the room" in str((await group.read(room, "ana")).record)) == is_ended
+    assert ("This ends what the question" in str((await group.read(room, "ana")).record)) == is_ended
 
 
 async def test_a_result_that_is_not_firm_ends_lines(group: Group) -> None:

@@ -200,7 +200,7 @@ async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
     await poll.submit(RoomCancelled())
     state = await poll.read("cem")
     assert (state.record.headline, shows_no_count(state), [count.winner for count in state.progress.rounds]) == (
-        "The room was cancelled.",
+        "The question was cancelled.",
         True,
         [None],
     )
