@@ -73,8 +73,13 @@ ORDER BY place;
 -- name: room_of_proposal
 SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1;
 
+-- A proposal under review concerns nobody yet, so a `reader` gets only their own. A planner's room starts under review.
 -- name: rooms_of_project
-SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
+SELECT stream FROM room
+WHERE project = %(project)s
+  AND (%(reader)s::text IS NULL OR asked::jsonb ->> 'opened_by' = %(reader)s
+       OR coalesce(summary::jsonb -> 'is_under_review', asked::jsonb -> 'has_planner') IS DISTINCT FROM 'true')
+ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: planner_rooms
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true'
@@ -107,7 +112,8 @@ ORDER BY opened_at, stream;
 SELECT stream FROM seats_of(%(person)s) WHERE is_open AND is_current ORDER BY opened_at DESC, stream LIMIT %(limit)s;
 
 -- name: rooms_of_person
-SELECT stream FROM seats_of(%(person)s) WHERE is_current ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
+SELECT stream FROM seats_of(%(person)s) WHERE is_current AND (is_opener OR NOT is_under_review(stream))
+ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- The rooms that a person's departure from a project can change.
 -- name: rooms_to_leave

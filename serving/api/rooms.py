@@ -721,23 +721,25 @@ async def list_rooms(
 ) -> list[RoomSummary]:
     """List the rooms of a `project`, or those in which a `person` has a seat, newest first.
 
-    Without sign-in, `reader` says whose unread comments to mark in a project's rooms.
+    A proposal that has not been put to the people is listed only for planners, and for the member who submitted it.
+    Without sign-in, `reader` says who reads a project's rooms.
     """
+    reader = reader or person or access.caller.person
     registry = services.adapters.registry
     journal = services.adapters.journal
     if project and not person:
         await registry.get_project(project)
-        rooms = await query_rooms(journal, "rooms_of_project", project=project, limit=limit, offset=offset)
+        rooms = await query_rooms(
+            journal, "rooms_of_project", project=project, reader=reader, limit=limit, offset=offset
+        )
     elif person and not project:
         await registry.get_person(person)
         rooms = await query_rooms(journal, "rooms_of_person", person=person, limit=limit, offset=offset)
     else:
         raise RequestError("It is unclear whose rooms you want.", 422, "Give either `project` or `person`.")
 
-    unread: set[str] = set()
-    if reader := reader or person or access.caller.person:
-        inbox = InboxStore(services.adapters.postgres)
-        unread = await inbox.select_unread_rooms(reader, [room.stream for room in rooms])
+    inbox = InboxStore(services.adapters.postgres)
+    unread = await inbox.select_unread_rooms(reader, [room.stream for room in rooms]) if reader else set[str]()
     return [_present_room(room, has_unread=room.stream in unread) for room in rooms]
 
 

@@ -209,7 +209,9 @@ class Projector:
 
     async def _list_rooms(self, project: str) -> list[str]:
         """List the addresses of all a project's rooms, oldest first."""
-        newest_first = await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0)
+        newest_first = await self._deps.journal.find_rooms(
+            "rooms_of_project", project=project, reader=None, limit=None, offset=0
+        )
         return newest_first[::-1]
 
     async def _write_plan(self, project: str) -> None:

@@ -100,7 +100,7 @@ async def _build_request(
         now=adapters.clock.now(),
         description=await ProjectContextService(adapters).store.get_description(project),
         plan=plan.replace(decisions=ranked),
-        open_questions=tuple(room.title for room in rooms[-_MAX_OPEN_QUESTIONS:]),
+        open_questions=tuple(room.title for room in rooms[-_MAX_OPEN_QUESTIONS:] if not room.summary.is_under_review),
         news=tuple(news),
         new_entries=tuple(event.id for event in events if event.kind == "preference_stated"),
         earlier=await WatchStore(adapters.postgres).list_notices(watch),

@@ -283,3 +283,7 @@ def test_a_stopped_request_is_open_only_for_its_planner(server: RunningServer, c
     with ApiClient.at(server.url, issue_local_token(server.state, club.sam)).api as sam:
         own = sam.submit_plan(project=club.id, title="The logo", text="It is blue.").room_id
         assert {room.room_id for room in sam.get_plan(club.id).open} == {waiting, own}
+        club.planner.change_room(stopped, cancelled=True)
+        for listed in sam.list_rooms(project=club.id), sam.list_rooms(person=club.sam):
+            assert {room.room_id for room in listed} == {waiting, own}
+    assert stopped in {room.room_id for room in club.planner.list_rooms(project=club.id)}

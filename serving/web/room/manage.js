@@ -91,7 +91,7 @@ export function renderMediation(state) {
   const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : openPollDialog(state)));
   if (state.waiting_for === "llm" || state.waiting_for === "budget") return holdPoll;
   if (debate.has_failed) return [button("Try again", () => requestPass(state), primary), holdPoll];
-  if (debate.is_under_review)
+  if (debate.is_under_review && !debate.proposal?.is_vetoed)
     return button(
       "Put it to the people",
       () => post("/rooms/{id}/plan/put", { id, body: {} }).then(announceChange),

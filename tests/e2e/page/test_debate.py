@@ -409,6 +409,7 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
     expect(tab.record.get_by_role("listitem").get_by_text("Meet at the lake", exact=True)).to_be_visible()
     expect(tab.page.get_by_role("article", name="Ivo's twin")).to_contain_text("I object.")
     expect(tab.page.get_by_role("button", name="Agree")).to_have_count(0)
+    expect(tab.page.get_by_role("button", name="Put it to the people")).to_have_count(0)
     tab.check_layout("plan")
 
     client.api.revise_plan(room, title="Lunch in June", text=text.replace("Satay with peanuts", "Corn"))
