@@ -228,12 +228,14 @@ def _answer_request(room: RoomReport) -> tuple[Approval, str]:
     if room.status != "counting" and not room.is_under_review:
         return "wait", "People have until `closes_at` to answer. Do other work, and read this room again later."
     if room.status == "counting" or not (room.proposal or room.has_failed):
-        return "wait", "The twins are still checking it. Read this room again shortly. Do not ask anew."
+        return "wait", "The twins are still checking it. Read this room again in a few seconds. Do not ask anew."
     if room.proposal is None:
         return "stop", "It could not be checked, and nobody was asked. Cancel this room, and ask anew later."
-    return "stop", (
-        "It is impossible or unwanted, and nobody was asked. Cancel this room, and ask anew if you change it. "
-        "If it only lacks somebody's own yes, put it to the people instead."
+    if room.proposal.is_vetoed:
+        return "stop", "It is impossible, and nobody was asked. Cancel this room, and ask anew if you change it."
+    return (
+        "stop",
+        "A twin is against it, and nobody was asked. Cancel this room, or put it to the people if it matters.",
     )
 
 

@@ -278,8 +278,8 @@ PLANNER_TOOLS = {
     "request_approval": AgentTool(
         approvals.request_approval,
         "adds",
-        "Ask before doing what a member might mind, unless the plan settles it. `go`: do it. `wait`: do other work; "
-        "get_room has the `answer` later. `stop`: drop it, or change it and ask anew.",
+        "Ask before doing what a member might mind, unless the plan settles it. `go`: do it. `wait`: see `advice`, "
+        "then get_room. `stop`: drop or change it. Status `working`: repeat the call.",
         ["project", "intention", "diff", "idempotency_key"],
         reports.report_approval,
         hints={"intention": "In plain words, with any cost.", "diff": "The change that it sums up."},

@@ -109,6 +109,7 @@ def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: 
     room = ask(club, "Add a starter.", "+ Satay with peanuts")
     report = club.planner.get_room(room)
     assert (report.answer, [line.kind for line in report.impossible]) == ("stop", ["food"])
+    assert report.advice.startswith("It is impossible,")
     assert "llergic" not in report.model_dump_json()
     assert report.is_under_review
     later = ask(club, LARGE)
@@ -123,6 +124,7 @@ def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEnd
     room = ask(club, "Advertise a cruise.")
     report = club.planner.get_room(room)
     assert (report.answer, [said.text for said in report.objections]) == ("stop", ["I object. I hate cruises."])
+    assert report.advice.startswith("A twin is against it,")
     calls = count_calls(llm, "Advertise a cruise.")
     assert (calls.pop("ReadProposal"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
 
