@@ -138,7 +138,9 @@ async def describe_notification(
             heading=heading, title=title, text=text, link=links.get(notification.kind, "#/projects")
         )
 
-    if room is None:
+    if room is None or (
+        notification.kind == "invited" and notification.read and notification.person in room.summary.voters
+    ):
         return None
     heading, text = _describe_room(notification, room, timezone)
     if notification.kind in ("decided", "changed") and room.summary.status == "closed":
@@ -158,6 +160,7 @@ async def describe_notification(
         text += f" {_WAITS[room.summary.waiting_for]}"
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
+    text = "\n".join(line for line in text.splitlines() if line != room.title)
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
 
 
@@ -288,17 +291,10 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "invited" if person in summary.voters:
             return "You are in", "You are part of this decision, and your answer has arrived."
         case _:
-            wait = f" {describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
-            return (
-                "Invited",
-                f"{_quote_question(room)}You are part of this decision. It has no answer from you yet.{wait}",
-            )
-
-
-def _quote_question(room: ListedRoom) -> str:
-    """Return a line with a room's question, or "" if its title says the same."""
-    question = shorten(room.asked.text, _MAX_QUESTION_CHARS, placeholder="…")
-    return "" if question == room.title else f"The question: “{question}”\n"
+            question = shorten(room.asked.text, _MAX_QUESTION_CHARS, placeholder="…")
+            quoted = "" if question == room.title else f"The question: “{question}”\n"
+            wait = describe_wait(summary.closes_at, timezone) if summary.turnout else "You are part of this decision."
+            return "Invited", quoted + wait
 
 
 def describe_wait(deadline: datetime | None, timezone: str) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime, timedelta
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
+from negotiation.debate.count import find_response
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
@@ -13,7 +14,7 @@ from negotiation.room_state.state import RoomHistory, Round
 from negotiation.summary import list_offered_times, list_silent
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select
-from parley.options import Option
+from parley.options import Facts, Option
 from parley.rooms.submissions import (
     DeadlineChanged,
     Joined,
@@ -51,6 +52,9 @@ def derive_notifications(
         notifications += proposals
         notifications += _ask(events, history, {proposal.person for proposal in proposals})
     notifications += _tell_removed(history)
+    notifications = [
+        each for each in notifications if each.kind != "decided" or not _has_approved(history, each.person)
+    ]
 
     remind_in_s = None
     deadline = find_deadline(history)
@@ -75,18 +79,20 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
     """Yield the notifications that invite people to a room, or tell them that it has reopened.
 
     An invitation dates from the person's last joining. Whoever knows a result is told of the reopening instead.
+    An answer ends it, except for whoever joined later: they may have answered first, and waited for their seat.
     """
     config = history.get_config()
     joins = [stored for stored in history.submissions if isinstance(stored.event.submission, Joined)]
     joined = {stored.event.submission.person: stored.version for stored in joins}
     reopeners = {reopening.person for reopening in history.list_since_closing(Reopened)}
     reopened = _find_latest(history, Reopened) if history.closings else 0
+    invited = {*list_silent(history), *joined} - {config.opened_by}
 
     for person in _list_readers(history):
         if joined.get(person, 1) < reopened:
             if person not in reopeners:
                 yield NewNotification(person=person, kind="reopened", version=reopened)
-        elif person != config.opened_by:
+        elif person in invited:
             yield NewNotification(person=person, kind="invited", version=joined.get(person, 1))
 
 
@@ -221,6 +227,12 @@ def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[N
         if result is not None:
             kind = "changed" if result == _GONE else "decided"
             yield NewNotification(person=person, kind=kind, version=version)
+
+
+def _has_approved(history: RoomHistory, person: str) -> bool:
+    """Return whether a request for approval was adopted as this person agreed to it, with no time, cost or task."""
+    adopted = history.list_adopted() if history.get_config().asks_approval else ()
+    return any(option.facts == Facts() for option in adopted) and find_response(Debate(history), person) == "agreed"
 
 
 def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, str | None]]:

@@ -362,7 +362,7 @@ async def test_awaited_person_is_reminded_once(group: Group) -> None:
     assert reminder["Subject"] == "Deadline near: Café?"
     assert "your answer until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
     await group.count("fri", "sun", submission=LeftToTwin(person=group.ben), unchecked=in_doubt)
-    assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], ["invited"])
+    assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], [])
 
 
 @pytest.mark.parametrize("submission", [ContextChanged(), RoomCancelled()])

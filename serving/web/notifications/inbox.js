@@ -20,6 +20,8 @@ const POLL_SECONDS = 10;
 const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
 const REQUESTS = ["proposed", "invited", "ballot"];
+/** The kinds of notification that wait for the reader. They come before the news. */
+const WAITING = ["invited", "proposed", "deadline", "task_overdue"];
 /** The kinds of question about files. An import can bring dozens and no group waits for them, so they come last. */
 const ABOUT_FILES = ["speaker", "replacement"];
 
@@ -168,7 +170,8 @@ export async function inboxView({ me }) {
   const showList = () => {
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
-      .filter(({ room_id, kind }) => !isCovered(room_id, kind));
+      .filter(({ room_id, kind }) => !isCovered(room_id, kind))
+      .sort((one, other) => Number(WAITING.includes(other.kind)) - Number(WAITING.includes(one.kind)));
     const rows = news.map(
       (notification) =>
         digests.get(notification.id) ?? renderNotification(notification, () => markFollowed(me, notification)),

@@ -239,6 +239,33 @@ async def test_the_result_says_what_is_left_to_whoever_did_not_answer() -> None:
     assert not {offer, challenge} & set(await read_notice(room, "decided", "ana"))
 
 
+async def test_an_answer_ends_an_invitation() -> None:
+    room = make_room(PIZZA)
+    await room.run()
+    assert (await list_told(room, "invited")).keys() == {"ana"}
+    await room.send(Agree("ana", (await room.read()).proposal.id))
+    assert await list_told(room, "invited") == {}
+
+
+@pytest.mark.parametrize(("move", "told"), [(SUSHI, {"ben"}), (PIZZA, {"ana", "ben"})])
+async def test_an_approval_is_no_news_to_whoever_gave_it_unless_it_has_facts(move: Move, told: set[str]) -> None:
+    room = make_room(move)
+    room.config = room.config.replace(asks_approval=True)
+    await room.run()
+    await room.send(Agree("ana", (await room.read()).proposal.id))
+    await room.send(CloseRequested())
+    assert (await list_told(room, "decided")).keys() == told
+
+
+async def test_a_notice_does_not_repeat_its_title() -> None:
+    room = make_room(SUSHI)
+    room.config = room.config.replace(title="We have sushi.")
+    await room.run()
+    await room.send(Agree("ana", (await room.read()).proposal.id))
+    await room.send(CloseRequested())
+    assert await read_notice(room, "decided") == []
+
+
 async def test_a_calendar_gets_the_meetings_and_the_readers_own_due_dates() -> None:
     room = make_room(PIZZA)
     await room.run()
