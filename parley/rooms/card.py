@@ -66,7 +66,7 @@ def build_card(
 
     Args:
         earlier: The version to compare it with, or else itself. Only whoever answered another one gets marked lines.
-        title: What it is and whose, such as "A planner's proposal".
+        title: What it is and whose, such as "The agent's proposal".
         notice: Why it is not firm, if it is not.
     """
     own = reader.own if takes_answers else None

@@ -200,6 +200,11 @@ class RoomConfig(RoomTerms):
         return self.by_planner or self.is_plan
 
     @property
+    def proposer(self) -> str:
+        """What members call the author of its proposals. They do not know the term "planner"."""
+        return ("agent" if self.by_planner or self.asks_approval else "organiser") if self.is_plan else "mediator"
+
+    @property
     def is_under_review(self) -> bool:
         """Whether its planner has yet to put it to the people. Until then, it notifies and binds nobody."""
         return self.has_planner and not self.wait_for_people

@@ -88,7 +88,7 @@ def group_lines(lines: Iterable[CardLine]) -> list[tuple[str, list[CardLine]]]:
 class ProposalCard(Public):
     """A proposal as you are to read it: all that an agreement names, each thing once. Empty texts do not apply."""
 
-    title: str = Field(description="What it is and whose, such as “Proposal 2” or “A planner's proposal”.")
+    title: str = Field(description="What it is and whose, such as “Proposal 2” or “The agent's proposal”.")
     notice: str = Field(description="Why it is not firm.")
     headline: CardLine
     lines: tuple[CardLine, ...]

@@ -177,7 +177,7 @@ async def _list_names(uids: list[str], services: Services) -> list[str]:
 
 def _name_program(planner_id: str) -> str:
     name = "an agent of the project's owner" if planner_id.startswith(PLANNER_PREFIX) else planner_id
-    return f"{name} (a planner program)"
+    return f"{name} (an agent)"
 
 
 def _list_distinct(texts: Iterable[str]) -> list[str]:

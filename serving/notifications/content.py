@@ -62,7 +62,7 @@ _ACCOUNT_WORDS = {
     "planner": (
         "Five proposals in your project were impossible within a day",
         "Repeated checks could narrow down somebody's private limit. For now, further proposals go straight to the "
-        "people, and planners learn only what they decide. You can remove a planner on the project's page.",
+        "people, and agents learn only what they decide. You can remove an agent on the project's page.",
     ),
     "destinations": (
         "The operator has changed where your text is sent",

@@ -66,7 +66,7 @@ def test_a_member_sees_which_planner_asked(client: ApiClient, team: Team) -> Non
     client.api.wait_for_room(room["room_id"])
 
     log = [(logged.asked_by, logged.words.said) for logged in client.api.list_disclosures(team.ben)]
-    assert log == [("bot (a planner program)", ["I love grilled corn."])] * 2
+    assert log == [("bot (an agent)", ["I love grilled corn."])] * 2
 
 
 async def test_both_protocols_list_only_the_tools_of_a_role(server: RunningServer, team: Team) -> None:

@@ -570,4 +570,4 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
 
         club.planner.ask(ana, "Do you like pizza?")
         [logged] = [line for line in club.ana.api.list_disclosures(ana) if line.question == "Do you like pizza?"]
-        assert (logged.asked_by, logged.words.said) == ("planner (a planner program)", ["I love pizza."])
+        assert (logged.asked_by, logged.words.said) == ("planner (an agent)", ["I love pizza."])

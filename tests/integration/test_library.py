@@ -255,7 +255,7 @@ def test_three_twins_answer_the_planner_of_the_example(
     assert "I like street food." in llm.join_prompts(None)
     assert "Message 2." in llm.join_prompts("Speech")
     assert "Message 3." in llm.join_prompts("Judgements")
-    assert "The planner: Our day out" in printed
+    assert "The organiser: Our day out" in printed
     assert not re.search("peanut|boats", llm.join_prompts(None, "Speech"))
 
 

@@ -83,7 +83,7 @@ def test_a_planners_intention_is_said_once(
     dan, _ = client.create_group("page-intention", {"dan": {}, "eve": {}})
     room = client.api.request_approval(project="page-intention", intention=intention).room_id
     open_as_on_phone(tab, dan, f"{server.url}/#/rooms/{room}")
-    expect(tab.record).to_contain_text("A planner's proposal")
+    expect(tab.record).to_contain_text("The agent's proposal")
     expect(tab.record.get_by_text(intention)).to_have_count(1)
     assert tab.page.locator(".room-title").bounding_box()["height"] <= 1, "only screen readers get it"
     assert count_screens(tab.record.get_by_role("button", name="Agree")) <= 1

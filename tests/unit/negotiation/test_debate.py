@@ -515,7 +515,7 @@ async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to
     debate = await room.open_plan("Friday", "- satay\n- karaoke")
 
     assert [(line.text, line.kind, line.is_certain) for line in debate.impossible] == [("- satay", "food", True)]
-    assert await room.list_said() == ["The planner: Friday", "Ben's twin: Not karaoke, please."]
+    assert await room.list_said() == ["The organiser: Friday", "Ben's twin: Not karaoke, please."]
     assert (await room.history()).list_open_questions() == []
 
     debate = await room.send(PlanSubmitted(title="Friday", text="- soup\n- bowling"))
