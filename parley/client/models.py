@@ -2018,7 +2018,7 @@ class ProposalCard(Model):
     """A proposal as you are to read it: all that an agreement names, each thing once. Empty texts do not apply."""
 
     title: str
-    """What it is and whose, such as “Proposal 2” or “A planner's proposal”."""
+    """What it is and whose, such as “Proposal 2” or “The agent's proposal”."""
     notice: str
     """Why it is not firm."""
     headline: CardLine

@@ -766,7 +766,8 @@ class Operations:
     ) -> list[models.RoomSummary]:
         """List the rooms of a `project`, or those in which a `person` has a seat, newest first.
 
-        Without sign-in, `reader` says whose unread comments to mark in a project's rooms.
+        A proposal that has not been put to the people is listed only for planners, and for the member who
+        submitted it. Without sign-in, `reader` says who reads a project's rooms.
         """
 
     @operation("POST", "/rooms", headers=["idempotency_key"])
