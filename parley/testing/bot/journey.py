@@ -270,7 +270,7 @@ class JourneyContract:
         group, (ana, ben, cleo) = club.link_group()
         public = ana.create_group("Square", [ben], is_public=True)
         ben.say(public, "/link")
-        see(ben, public, "You may not link")
+        assert "restart the server" in see(ben, public, "You may not link").text
         before = ana.read(public)
         ana.say(public, "/link")
         wait_for(lambda: [seen for seen in ana.read(public) if seen not in before], "the service's reason to refuse")
