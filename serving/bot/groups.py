@@ -34,9 +34,8 @@ _WELCOME_OFFLINE = (
     "Then ask here, with the options: /decide Pizza or sushi?"
 )
 _NOT_LEARNING = (
-    "I keep only members' questions, and their replies under them. Shall twins also learn from all that members who "
-    "have joined write here? Then nobody has to tell their twin again. Whoever linked this group can join, and then "
-    "tap the button or say /learn on. Nobody else's messages are kept."
+    "I keep only members' questions, and their replies under them. Whoever linked this group can let twins learn from "
+    "all that members write here after joining. Nobody else's messages are kept."
 )
 _LEARNING = (
     "Twins now learn from all that members who have joined write here, until the owner says /learn off. "
@@ -110,11 +109,13 @@ async def _attach(bot: ChatBot, update: Incoming) -> None:
 async def show_group(bot: ChatBot, chat: str) -> None:
     """Show a group its terms, anew whenever they change, and catch up with who has left it unreported."""
     group = await bot.get_group(chat)
-    withdrawal = "delete it" if bot.messenger.reports_deletions else "reply to it with /withdraw: I see no deletions"
+    withdrawal = (
+        "delete it" if bot.messenger.reports_deletions else "reply to it with /withdraw. Deleting is not enough"
+    )
     terms = [
         _WELCOME if bot.services.adapters.llm.name else _WELCOME_OFFLINE,
         _LEARNING if group.learns else _NOT_LEARNING,
-        f"To correct a message, edit it: a question is then asked anew. To take it back, {withdrawal}.",
+        f"To take a message back, {withdrawal}.",
     ]
     buttons = _JOIN if group.learns else {**_JOIN, LEARN: ("learn", "on")}
     card = Card([Titled("This group decides with Parley"), *map(bot.spell, terms)], buttons)
@@ -197,8 +198,8 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
         await bot.store.change_group(group.replace(founder=None))
 
     advice = bot.spell(
-        "First send /limits, for allergies and whatever else never works for you. "
-        "Then tell your twin what matters to you, or send it files and voice notes. /help has the rest."
+        "Now tell your twin here what matters to you, or send it files and voice notes. "
+        "Use /limits for what never works for you: the group hears none of that. /help has the rest."
     )
     zone = f"Your time zone is {person.timezone.removeprefix('Etc/')}. " + bot.spell("To change it: /timezone Lisbon")
     await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
