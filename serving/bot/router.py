@@ -311,7 +311,9 @@ async def _route_group(
             return await _ROOM_COMMANDS[command](member, update, room)
         case "" | "tell" if room:
             return await posts.add_comment(member, update, room, answered)
-        case command if command in _DIRECT_COMMANDS:
+        case command if command in _DIRECT_COMMANDS and not update.words:  # It is answered in their direct chat.
+            return await _DIRECT_COMMANDS[command](member, update)
+        case command if command in _DIRECT_COMMANDS:  # Its words may be private, or confirm an erasure.
             return "That has done nothing. Send it here instead."
         case command if command in (*_ROOM_COMMANDS, "tell", "veto"):
             return "That has done nothing. Send it as a reply to the message that it is about."

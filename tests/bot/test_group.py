@@ -307,9 +307,9 @@ def test_the_owner_invites_somebody_to_the_page(club: Club) -> None:
     club.api.put_project("private-matters", title="Private matters", members=[owner])
     ben.say(of_ben, "/invite")
     see(ben, of_ben, "Only a project's owner")
-    ana.say(group, "/invite")
+    ana.say(group, "/erase everything")
     see(ana, of_ana, "Send it here instead")
-    ana.say(of_ana, "/invite")
+    ana.say(group, "/invite")
     token = see(ana, of_ana, "/#/join/").text.split("/#/join/")[1].split()[0]
 
     invitation = club.api.preview_invitation(token=token)
