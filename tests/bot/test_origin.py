@@ -71,6 +71,7 @@ def test_a_file_keeps_its_time_and_its_caption(club: Club) -> None:
     ana, _ = join_ana(club)
     send_file(club, ana, "note.txt", "I cannot row tomorrow.", caption="I love sushi.", **DAYS_AGO)
     wait_for(lambda: "sushi" in read_profile(club), "her twin reads the caption")
+    wait_for(lambda: club.llm.has_seen("I love sushi.\n\n> Sent with a file"), "her twin knows of the file")
     assert 'uploaded="2026-05' in find_extraction(club, "I cannot row tomorrow.")
 
 
