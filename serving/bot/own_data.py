@@ -76,15 +76,16 @@ async def _show_review(member: BotMember, upload: str) -> None:
         blocks.append(list_lines(title, [entry.description for entry in entries]))
     blocks += ["\n".join([*review.totals, *review.replaced, *review.failed, *review.skipped]), review.notice]
 
-    buttons: dict[str, BotAction] = {"Erase this file": ("confirm_erasure", upload)}
+    sayable = review.release if review.release and review.release.entries else None  # Its card offers the erasure.
+    buttons: dict[str, BotAction] = {} if sayable else {"Erase this file": ("confirm_erasure", upload)}
     if status.estimate:
         tokens = status.estimate.periods[0].tokens
         blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the AI model.")
         buttons["Read all of it"] = ("read_all", upload)
     cause = f"{upload} {status.reading}"
     await member.screen.note(cause, Card(blocks, buttons))
-    if review.release and review.release.entries:
-        await _show_release(member, review.release, cause)
+    if sayable:
+        await _show_release(member, sayable, cause)
 
 
 async def _show_release(member: BotMember, release: SourceRelease, cause: str) -> None:
@@ -107,7 +108,7 @@ async def _show_release(member: BotMember, release: SourceRelease, cause: str) -
         buttons["Erase this file"] = ("confirm_erasure", release.source)
 
     blocks = [
-        Titled(release.name, "\n".join(places) or "Not allowed in any group."),
+        Titled(f"May your twin speak from “{release.name}”?", "\n".join(places)),
         Titled(_MAY_TELL, "\n".join(examples) or "Nothing yet."),
         "Either way, your twin uses it in confidence when the group decides.",
     ]

@@ -72,11 +72,11 @@ class JourneyContract:
         see(ana, direct[ana.id], "Your time zone is Europe/Oslo")
         direct |= {user.id: join(user, group) for user in (ben, cleo)}
         ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
-        review = see(ana, direct[ana.id], "Loves figs", "Erase this file")
-        offer = see(ana, direct[ana.id], "Not allowed in any group", "Erase this file")  # It may be added last.
+        offer = see(ana, direct[ana.id], "speak from “diary.md”?", "Erase this file")  # It may be added last.
+        assert see(ana, direct[ana.id], "Loves figs").buttons == ()
         ana.tap(offer, "Show all 6")
         ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
-        see(ana, direct[ana.id], "Allowed in “")
+        allowed = see(ana, direct[ana.id], "Allowed in “", "Erase this file")
         assert offer not in ana.read(direct[ana.id])
         assert any(seen.text.count("I love") == 6 for seen in ana.read(direct[ana.id]))
 
@@ -135,7 +135,7 @@ class JourneyContract:
         assert [secret for secret in SECRETS if secret in history.lower()] == []
         self.check_stored_chats(club, [group, *direct.values()])
 
-        ana.tap(review, "Erase this file")
+        ana.tap(allowed, "Erase this file")
         tap(ana, direct[ana.id], "Erase it for good")
         wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
         wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the answer is deleted")
