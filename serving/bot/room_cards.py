@@ -110,7 +110,7 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if is_in_group:
             cards[f"{key} {_identify_edition(state, withdrawal)}"] = card
         else:
-            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), is_direct=True)
+            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), member.uid)
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
@@ -178,14 +178,18 @@ async def _build_cards(
     withdrawal: int,
     proposal: dict[str, Card],
     on_reply: BotAction,
-    *,
-    is_direct: bool = False,
+    reader: str = "",
 ) -> dict[str, Card]:
-    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision."""
+    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision.
+
+    `reader` is the person whose direct chat it is, or "" for a group.
+    """
     edition = _identify_edition(state, withdrawal)
-    debate = Card(_describe_debate(bot, state), on_reply=on_reply)
+    debate = Card(
+        _describe_debate(bot, state, {reader} if reader else set(state.people.participants)), on_reply=on_reply
+    )
     zone = await name_zone(state, bot.services)
-    if zone and is_direct:
+    if zone and reader:
         zone += " Those after a dash, under “For you” and on your ballot are in your own time zone."
     proposal = {key: _add_note(card, zone) for key, card in proposal.items()}
 
@@ -248,14 +252,14 @@ async def is_shown(bot: ChatBot, chat: str, room: str) -> bool:
     return any(not sent.key.startswith("elsewhere") for sent in await bot.store.list_messages(chat, room_address(room)))
 
 
-def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
+def _describe_debate(bot: ChatBot, state: RoomState, readers: set[str]) -> list[Block]:
     """Describe the question, what has been said, and the reasons for the proposal or why there is none."""
     said = [message for message in state.conversation if message.text and message.kind != "proposal"]
     asker = state.people.names.get(state.config.opened_by or "")
     blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
     blocks += [Titled(_name_speaker(message), message.text) for message in said]
     if state.debate and state.status == "open":
-        blocks += map(bot.spell, _invite_words(state))
+        blocks += map(bot.spell, _invite_words(state, readers))
 
     if state.debate and (proposal := state.debate.proposal):
         blocks.append(Markdown(proposal.explanation))
@@ -270,11 +274,11 @@ def _name_speaker(message: PublicMessage) -> str:
     return f"{message.label}, to {message.to}" if message.to else message.label
 
 
-def _invite_words(state: RoomState) -> Iterator[str]:
-    """Yield how people can speak for themselves. It rests on posted messages alone, and so betrays no private word."""
-    if any(message.kind == "guess" and message.text for message in state.conversation):
+def _invite_words(state: RoomState, readers: set[str]) -> Iterator[str]:
+    """Yield how readers can speak for themselves. It rests on posted messages alone, so it betrays no private word."""
+    if any(said.kind == "guess" and said.text and said.author in readers for said in state.conversation):
         yield _HOW_TO_CHECK_GUESS
-    if set(state.people.participants).difference(message.author for message in state.conversation):
+    if readers.difference(said.author for said in state.conversation):
         yield _HOW_TO_SPEAK
 
 

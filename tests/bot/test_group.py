@@ -382,3 +382,18 @@ def test_the_groups_plan_names_nobody_who_has_not_joined_there(club: Club) -> No
     ana.say(group, "/plan")
 
     assert "Wanda" not in see(ben, group, "Book the hall: Ana").text
+
+
+def test_a_direct_chat_tells_only_its_own_person_how_to_check_a_guess_or_to_speak(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    of_ana, of_ben = join(ana, group), join(ben, group)
+    club.api.put_person("wanda", name="Wanda")
+    club.api.join_project(club.find_project(), "wanda")  # So the debate is in the direct chats.
+    club.llm.play(Scenario(question="Hike or swim?", guesses={"Ben": "I would swim."}))
+    ben.say(of_ben, "I love fresh air.")
+    see(ben, of_ben, "fresh air")
+    ana.say(group, "/decide Hike or swim?")
+
+    for_ana, for_ben = see(ana, of_ana, "I would swim.").text, see(ben, of_ben, "I would swim.").text
+    assert ("your twin's guess" in for_ana, "has said nothing" in for_ana) == (False, True)
+    assert ("your twin's guess" in for_ben, "has said nothing" in for_ben) == (True, False)

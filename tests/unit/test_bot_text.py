@@ -89,7 +89,7 @@ async def test_a_proposal_is_its_card_as_typed_with_what_ends_struck_out() -> No
         "The reasons are at the end of the debate above.\nIt has changed."
     )
     state.configure_mock(question="Lunch?", conversation=[], people=Mock(names={}))
-    assert format_messages(room_cards._describe_debate(Mock(), state), 4000)[0].text == "Lunch?\n\nIt is warm."
+    assert format_messages(room_cards._describe_debate(Mock(), state, set()), 4000)[0].text == "Lunch?\n\nIt is warm."
 
 
 def test_only_markdown_is_interpreted() -> None:
