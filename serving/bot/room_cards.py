@@ -258,16 +258,17 @@ def _describe_debate(bot: ChatBot, state: RoomState, readers: set[str]) -> list[
     asker = state.people.names.get(state.config.opened_by or "")
     blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
     blocks += [Titled(_name_speaker(message), message.text) for message in said]
-    if state.debate and state.status == "open":
+    if state.debate and state.status == "open" and (said or not state.config.has_planner):
         blocks += map(bot.spell, _invite_words(state, readers))
 
     if state.debate and (proposal := state.debate.proposal):
-        blocks.append(Markdown(proposal.explanation))
+        blocks.append(proposal.explanation and Markdown(proposal.explanation))
     elif state.debate:
         blocks.append(state.debate.notice)
         if state.debate.has_failed:
             blocks.append(bot.spell("Whoever asked can reply to this with /retry."))
-    return blocks
+    # A planner's proposal speaks for itself until there is more to show than its question.
+    return [] if state.debate and state.config.has_planner and not any(blocks[1:]) else blocks
 
 
 def _name_speaker(message: PublicMessage) -> str:

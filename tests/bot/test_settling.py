@@ -35,3 +35,4 @@ def test_whoever_is_asked_for_approval_sees_the_diff(club: Club) -> None:
     join(ben, group)
     club.api.request_approval(project=club.find_project(), intention="Tidy the site.", diff="+<plan>paid</plan>")
     assert "+<plan>paid</plan>" in see(ben, group, "Tidy the site.", "Agree").text
+    assert sum("Tidy the site." in seen.text for seen in ben.read(group)) == 1
