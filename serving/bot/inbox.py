@@ -63,8 +63,9 @@ async def _show_notices(member: BotMember) -> None:
 
 def _list_buttons(notice: NotificationOut) -> dict[str, BotAction]:
     project = notice.project or ""
-    if notice.task and notice.kind != "task_free":
-        return {"Done": ("mark_task", project, notice.task, "Done")}
+    if notice.task:
+        word = "Take" if notice.kind == "task_free" else "Done"
+        return {word: ("mark_task", project, notice.task, word)}
     if notice.recommendation:
         return {"Send it": ("take_up", notice.recommendation, project), "Dismiss": ("dismiss", notice.recommendation)}
     return {"Join": ("accept_invitation", project)} if notice.kind == "invited" else {}

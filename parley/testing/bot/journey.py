@@ -413,7 +413,8 @@ class JourneyContract:
         tap(ben, of_ben, "Hand it back")
         see(ben, of_ben, "1. Flyers: no owner")
         ana.say(group, "/task Buy darts")
-        tap(ana, of_ana, "Take 2: Flyers")
+        see(ana, of_ana, "To take in", "Take 2: Flyers")
+        ana.tap(see(ana, of_ana, "Flyers", "Take"), "Take")  # on the notice that it is free
         see(ana, of_ana, "1. Flyers: Ana")
 
         ana.say(of_ana, "/plan")
