@@ -20,8 +20,8 @@ from serving.bot.text import Block, Titled
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
 """The notifications about a room that its cards or a question repeat."""
 
-_REVIEWS = {"Fine": "agreed", "Ask me about such things": "ask_me", "Object": "objected"}
-_MAX_REVIEWED = 5
+_DOUBTS = {"Ask me about such things": "ask_me", "Object": "objected"}
+_MAX_REVIEWED = 8
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. They go to the mediator, an AI, and not to the group, "
     "unless you begin with /tell. The group is not told that you were asked."
@@ -74,28 +74,28 @@ def _list_buttons(notice: NotificationOut) -> dict[str, BotAction]:
 def _add_settled(card: Card, digest: NotificationOut) -> Card:
     """Add a digest's decisions. It is one message, so only the first few that have no answer get buttons."""
     numbered = list(enumerate(digest.settled, 1))
-    unanswered = [(number, each) for number, each in numbered if each.answer is None]
+    unanswered = [(number, each) for number, each in numbered if each.answer is None][:_MAX_REVIEWED]
+    decisions = {str(number): f"{each.project} {each.room_id}" for number, each in unanswered}
+    fine = "All fine" if unanswered == numbered else f"Fine: {', '.join(decisions)}"
     buttons: dict[str, BotAction] = {}
-    for number, each in unanswered[:_MAX_REVIEWED]:
-        for label, answer in _REVIEWS.items():
+    if unanswered or not digest.read:
+        buttons[fine if unanswered else "I have read this"] = ("review", str(digest.id), "agreed", *decisions.values())
+    for number, each in unanswered:
+        for label, answer in _DOUBTS.items():
             if each.may_object or answer != "objected":
-                buttons[f"{number}: {label}"] = ("review", str(digest.id), answer, each.project, each.room_id)
-    if not digest.read:
-        buttons["I have read this"] = ("review", str(digest.id))
+                buttons[f"{number}: {label}"] = ("review", str(digest.id), answer, decisions[str(number)])
     blocks = [Titled(f"{number}. {each.title}", each.text) for number, each in numbered]
     return replace(card, blocks=[*card.blocks, *blocks], buttons=buttons)
 
 
-async def review(
-    member: BotMember, tap: Incoming, digest: str, answer: str = "", project: str = "", room: str = ""
-) -> str:
-    """Mark a digest as read, and give any `answer` to one of its decisions. An objection needs words first."""
+async def review(member: BotMember, tap: Incoming, digest: str, answer: str, *decisions: str) -> str:
+    """Mark a digest as read, and answer its `decisions`, each as "project room". An objection needs words first."""
     await member.call(mark_notifications_read, member.uid, MarkReadIn(kind="settled", up_to=int(digest)))
-    if answer == "objected":
-        return await deciding.ask_challenge(member, tap, room, project)
-    if answer:
+    for project, room in map(str.split, decisions):
+        if answer == "objected":
+            return await deciding.ask_challenge(member, tap, room, project)
         await member.call(review_decision, project, room, ReviewIn.model_validate({"answer": answer}))
-    return "Your twin has your answer." if answer else "It is marked as read."
+    return "Your twin has your answer." if decisions else "It is marked as read."
 
 
 async def _describe_noticed(member: BotMember, notice: NotificationOut, recommendation: str) -> list[Block]:

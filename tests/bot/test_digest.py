@@ -9,7 +9,7 @@ from tests.e2e.settlers import backdate_decisions
 
 def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club) -> None:
     group, (ana, ben, cleo) = club.link_group()
-    _, of_ben, _ = (join(user, group) for user in (ana, ben, cleo))
+    of_ana, of_ben, _ = (join(user, group) for user in (ana, ben, cleo))
     project = club.find_project()
     operator = ApiClient(club.api)
     people = club.api.get_project(project).members
@@ -36,11 +36,11 @@ def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club
     assert not any(thing in ana.dump(group) + ben.dump(of_ben) for thing in ("folder", "logo"))
 
     backdate_decisions(club.server, [project])
-    digest = see(ben, of_ben, "Your twin has settled: 2 small things", "I have read this")
+    digest = see(ben, of_ben, "Your twin has settled: 2 small things", "All fine")
     assert all(words in digest.text for words in ("We rename the folder.", "We rename the logo."))
     ben.tap(digest, "1: Ask me about such things")
     be_told(ben, of_ben, "Your twin has your answer")
-    left = {"2: Fine", "2: Ask me about such things", "2: Object"}
+    left = {"Fine: 2", "2: Ask me about such things", "2: Object"}
     wait_for(lambda: set(see(ben, of_ben, "has settled").buttons) == left, "the answered buttons go")
 
     tap(ben, of_ben, "2: Object")
@@ -49,3 +49,6 @@ def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club
     be_told(ben, of_ben, "You have challenged it")
     wait_for(lambda: not see(ben, of_ben, "has settled").buttons, "all is answered")
     assert see(ben, of_ben, "has settled").id == digest.id
+
+    tap(ana, of_ana, "All fine")
+    wait_for(lambda: not see(ana, of_ana, "has settled").buttons, "one tap has answered both")
