@@ -38,7 +38,6 @@ _HOW_TO_LIMIT = (
     "I am allergic to sesame.\nI am vegan.\nI need step-free access.\nI can't do Monday evenings.\n"
     "I can't do 8 to 21 January.\nI can't spend more than €40."
 )
-_WITH_FILE = "\n\n> Sent with a file, which the twin reads separately."  # A quotation is not the person's own word.
 _MAX_SOURCES = 5
 _NEW_TURNS = 20
 _ALL_TURNS = 1_000_000
@@ -46,8 +45,11 @@ _ALL_TURNS = 1_000_000
 
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "", *, in_confidence: bool = False) -> str:
     """Store a message for the twin, or what a button has `picked`. `write_answers` goes on."""
-    words = update.words + (_WITH_FILE if update.download else "")
-    body = ChatIn(message=picked or words, session_id=member.account.session, message_id=member.identify(update))
+    # As a quotation, the note is not taken for the person's own words.
+    note = "\n\n> Sent with a file, which the twin reads separately." if update.download else ""
+    body = ChatIn(
+        message=picked or update.words + note, session_id=member.account.session, message_id=member.identify(update)
+    )
     await member.call(leave_message, member.uid, body, in_confidence=in_confidence)
     return ""
 

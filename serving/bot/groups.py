@@ -76,11 +76,10 @@ _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and 
 async def link(bot: ChatBot, update: Incoming) -> None:
     """Link a private group to a new project, or to the one that is named, if the operator allows this user to."""
     if update.user not in list_admins(bot.service, bot.services.settings):
-        setting = f"PARLEY_BOT__{bot.service.upper()}__ADMINS"
         advice = (
-            f"You may not link groups yet. Whoever runs Parley can allow it: add {update.user} to {setting} in .env, "
-            f"and restart the server. Then say {bot.spell('/link')} again."
-        )
+            f"You may not link groups yet. Whoever runs Parley can allow it: add {update.user} to "
+            f"PARLEY_BOT__{bot.service.upper()}__ADMINS in .env, and restart the server. "
+        ) + bot.spell("Then say /link again.")
         await bot.answer(update, advice if update.user else _ANONYMOUS)
         return
     try:

@@ -55,15 +55,11 @@ async def correct_post(member: BotMember, update: Incoming, group: LinkedGroup, 
         state = await member.call(get_room_details, earlier.room)
         if any((said.id, said.text) == (earlier.post, update.words.strip()) for said in state.conversation):
             return  # A withdrawal would take the proposal with it.
-        comment = await member.call(
-            post_room_message, earlier.room, MessageIn(text=update.words), member.identify(update)
-        )
+        post = await member.call(post_room_message, earlier.room, MessageIn(text=update.words), member.identify(update))
         await member.call(withdraw_room_message, earlier.room, earlier.post)
-        await remember(member, update, earlier.room, post=comment.id)
     else:
-        body = ProjectMessageIn(text=update.text, replaces=earlier.post)
-        post = await member.call(post_message, group.project, body)
-        await remember(member, update, "", post=post.id)
+        post = await member.call(post_message, group.project, ProjectMessageIn(text=update.text, replaces=earlier.post))
+    await remember(member, update, earlier.room, post=post.id)
 
 
 async def withdraw_post(member: BotMember, group: LinkedGroup, post: GroupPost) -> str:

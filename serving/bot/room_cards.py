@@ -13,7 +13,6 @@ from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
-from parley.rooms.public import PublicMessage
 from parley.rooms.public_debate import EndedLine, OwnAnswer, ProposalCard, ShownProposal, group_lines
 from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
@@ -257,7 +256,7 @@ def _describe_debate(bot: ChatBot, state: RoomState, readers: set[str]) -> list[
     said = [message for message in state.conversation if message.text and message.kind != "proposal"]
     asker = state.people.names.get(state.config.opened_by or "")
     blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
-    blocks += [Titled(_name_speaker(message), message.text) for message in said]
+    blocks += [Titled(f"{line.label}, to {line.to}" if line.to else line.label, line.text) for line in said]
     if state.debate and state.status == "open" and (said or not state.config.has_planner):
         blocks += map(bot.spell, _invite_words(state, readers))
 
@@ -269,10 +268,6 @@ def _describe_debate(bot: ChatBot, state: RoomState, readers: set[str]) -> list[
             blocks.append(bot.spell("Whoever asked can reply to this with /retry."))
     # A planner's proposal speaks for itself until there is more to show than its question.
     return [] if state.debate and state.config.has_planner and not any(blocks[1:]) else blocks
-
-
-def _name_speaker(message: PublicMessage) -> str:
-    return f"{message.label}, to {message.to}" if message.to else message.label
 
 
 def _invite_words(state: RoomState, readers: set[str]) -> Iterator[str]:

@@ -231,9 +231,8 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
     if update.command in _DIRECT_COMMANDS:
         return await _DIRECT_COMMANDS[update.command](member, update)
 
-    result = await _route_words(
-        member, update
-    )  # First, so that a file that is refused does not take its caption along.
+    # First, so that a file that is refused does not take its caption along.
+    result = await _route_words(member, update)
     if update.download and update.kind == "message":
         await own_data.add_file(member, update, await update.download())
     return result
