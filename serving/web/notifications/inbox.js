@@ -57,6 +57,8 @@ export function renderBadge(me, open, signal) {
   return badge.element;
 }
 
+const refreshBadge = () => dispatchEvent(new Event("messages-read"));
+
 /** @param {string} line */
 const renderLine = (line) => h("p", { dir: "auto" }, line);
 
@@ -67,7 +69,7 @@ const renderLine = (line) => h("p", { dir: "auto" }, line);
 async function markFollowed(me, { kind, link, project, room_id }) {
   if (!project || link !== path`#/projects/${project}`) return;
   await markRead(me, room_id ? { room_id, kind } : { project, kind });
-  dispatchEvent(new Event("messages-read"));
+  refreshBadge();
 }
 
 /** @param {Api.NotificationOut} notification @param {Action} onclick */
@@ -89,6 +91,12 @@ const renderNotification = ({ heading, title, text, link, created_at, read, proj
     project && task && actions(h("a.button", { href: path`#/ask/${project}/${task}` }, "Change this")),
   );
 
+/** @param {Session} me @param {string} id */
+const loadRoom = (me, id) => get("/rooms/{id}/details", { id, person: me.owner ? me.uid : null });
+
+/** @param {Api.RoomState[]} rooms */
+const keepUnanswered = (rooms) => rooms.filter(mayAnswer).filter(({ debate }) => !debate.card.receipt);
+
 /**
  * Load the rooms in which an announced proposal waits for the reader's answer.
  * @param {Session} me @param {Api.NotificationOut[]} notifications
@@ -98,22 +106,26 @@ async function loadProposed(me, notifications) {
   const listRooms = (wanted) =>
     notifications.filter(({ kind }) => kind === wanted).flatMap(({ room_id }) => room_id ?? []);
   const ids = [...new Set(listRooms("proposed"))].filter((id) => !listRooms("decided").includes(id));
-  const person = me.owner ? me.uid : null;
   // One that cannot be loaded stays in the list of notifications.
-  const loads = await Promise.allSettled(ids.map((id) => get("/rooms/{id}/details", { id, person })));
-  const rooms = loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : []));
-  return rooms.filter(mayAnswer).filter(({ debate }) => !debate.card.receipt);
+  const loads = await Promise.allSettled(ids.map((id) => loadRoom(me, id)));
+  return keepUnanswered(loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : [])));
 }
 
 /**
  * A proposal in full, so that the reader can answer without opening its room.
- * @param {Session} me @param {Api.RoomState & { debate: Answerable }} room
+ * An answer redraws only this card, since the reader may already be busy with the next.
+ * @param {Session} me @param {Api.RoomState & { debate: Answerable }} room @returns {HTMLElement}
  */
 function renderProposed(me, room) {
   const { room_id, title, debate } = room;
   const { card } = debate;
-  const reload = () => markRead(me, { room_id }).then(() => navigate());
-  return h(
+  const reload = async () => {
+    element.hidden = true;
+    const [latest] = await Promise.all([loadRoom(me, room_id), markRead(me, { room_id })]);
+    element.replaceWith(...keepUnanswered([latest]).map((revised) => renderProposed(me, revised)));
+    refreshBadge();
+  };
+  const element = h(
     ".card.stack.question.notice.proposal-card",
     { role: "group", "aria-label": `Proposal: ${title}` },
     h(
@@ -127,6 +139,7 @@ function renderProposed(me, room) {
     renderResponse(room, me.uid, reload),
     renderOwnNotice(debate.you),
   );
+  return element;
 }
 
 /**
@@ -166,7 +179,7 @@ export async function inboxView({ me }) {
   /** A proposal stands for its room's other requests to answer. @param {string | null} room @param {string} kind */
   const isCovered = (room, kind) => REQUESTS.includes(kind) && proposed.some(({ room_id }) => room_id === room);
   /** @param {Api.Question} question */
-  const render = (question) => renderQuestion(question, () => navigate());
+  const render = (question) => renderQuestion(question, refreshBadge);
   const showList = () => {
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
@@ -184,8 +197,7 @@ export async function inboxView({ me }) {
     const settled = notifications.filter(({ kind }) => kind === "settled");
     for (const digest of settled) digests.set(digest.id, renderDigest(digest, me.uid));
     // A digest is shown in full, and leads nowhere else.
-    if (settled.some(({ read }) => !read))
-      markRead(me, { kind: "settled", up_to: settled[0].id }).then(() => dispatchEvent(new Event("messages-read")));
+    if (settled.some(({ read }) => !read)) markRead(me, { kind: "settled", up_to: settled[0].id }).then(refreshBadge);
     showList();
     offset += PAGE_SIZE;
     fill(

@@ -347,8 +347,10 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     expect(card).to_contain_text("Your objection holds until you agree or leave it to your twin.")
     expect(card.get_by_role("button")).to_have_text(["Agree", "Object", "Leave it to my twin"])
     tab.check_layout("objection-holds")
+    heading = tab.page.get_by_role("heading", name="Inbox").element_handle()
     tab.press("Agree")
     expect(card).to_have_count(0)
+    assert heading.evaluate("heading => heading.isConnected"), "the rest of the inbox stays usable"
 
     client.api.agree(room, ana, proposal=client.room(room)["debate"]["proposal"]["id"])
     client.api.post_room_message(room, text="One more thing.", person=ben)
