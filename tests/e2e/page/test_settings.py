@@ -81,6 +81,8 @@ def test_the_outgoing_view_takes_no_input(keyless_server: RunningServer, keyless
     field = tab.page.locator("[name=base_url]")
     field.focus()
     expect(field).not_to_be_focused()
+    assert "Loading" in tab.page.evaluate("getComputedStyle(document.body, '::after').content")
+    tab.check_layout("loading")
 
 
 def test_the_operator_suspends_an_account(server: RunningServer, client: ApiClient, tab: Tab) -> None:
