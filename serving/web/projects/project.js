@@ -33,6 +33,7 @@ const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Who does what: resea
 /** @param {ViewContext} context */
 export async function projectView(context) {
   const { me, id, signal } = context;
+  const teaching = !isSample(id) && renderTeachingOffer(me, id); // It loads meanwhile, so a newcomer sees it at once.
   const first = await loadHome(me, id);
   const [messages, notes, watch, guide] = await Promise.all([
     createMessages(context, first.project.members, ownsProject(me, first.project)),
@@ -93,7 +94,7 @@ export async function projectView(context) {
     watching.abort();
     await Promise.allSettled([polling]);
   };
-  const offers = [!isSample(id) && renderTeachingOffer(me, id), renderChoiceOffer(me, id)];
+  const offers = [teaching, renderChoiceOffer(me, id)];
   return h(".project.stack", heading, waiting, watch.notices, guide, invitation, offers, asking.element, tabs.element);
 }
 

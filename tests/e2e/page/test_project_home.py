@@ -116,6 +116,13 @@ def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, c
     expect(link).to_have_count(1)
 
 
+def test_the_offer_to_teach_a_twin_loads_beside_the_project(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    [ana] = client.create_group("home-slow", {"ana": {}})
+    tab.page.route("**/news", lambda _: None)  # Never answered, so the project keeps loading.
+    with tab.page.expect_response("**/profile"):
+        tab.open_as(ana, f"{server.url}/#/projects/home-slow")
+
+
 def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     [ana] = client.create_group("home-empty", {"ana": {}})
     tab.open_as(ana, f"{server.url}/#/projects/home-empty")
