@@ -16,6 +16,7 @@ import {
   submitButton,
   toast,
 } from "../lib/widgets.js";
+import { scheduleOffer } from "../notifications/reach.js";
 import { capitalise, formatNumber, splitItems } from "../lib/format.js";
 import { renderAgents } from "./agents.js";
 import { signOut } from "./session.js";
@@ -90,6 +91,7 @@ function renderDetailsForm(me) {
 /** @param {Session} me */
 export async function showBotCode(me) {
   const { code } = await post("/people/{uid}/bot-codes", { uid: me.uid });
+  scheduleOffer("never"); // The bot will reach them.
   const hint =
     "If the bot’s commands begin with another sign, such as !, type that for the slash. " +
     "It works once, for 15 minutes. Whoever sends it can act as you.";

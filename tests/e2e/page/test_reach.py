@@ -258,6 +258,22 @@ def test_elsewhere_the_app_is_installable_without_a_sign_in_link(team: Team, ope
     expect(tab.page.get_by_role("group", name="Stay in reach")).to_have_count(0)
 
 
+def test_whoever_links_a_chat_is_not_offered_notifications_again(team: Team, open_phone: Phones) -> None:
+    tab = open_phone(team.link)
+    server = team.ana.call("GET", "/server")
+    server["auth"]["has_bot"] = True
+    join(tab, "Ben")
+    expect(tab.page.get_by_text("Your twin knows nothing yet")).to_be_in_viewport()
+    tab.check_layout("joined")
+    tab.page.route("**/server", lambda route: route.fulfill(json=server))
+    tab.page.route("**/bot-codes", lambda route: route.fulfill(json={"code": "123"}))
+    tab.follow("Account of Ben")
+    tab.press("Get a code for the bot")
+    tab.press("Close")
+    tab.follow("Our projects")
+    expect(tab.page.get_by_role("group", name="Stay in reach")).to_have_count(0)
+
+
 def test_the_asker_is_told_who_is_not_reached_but_not_who_has_answered(
     team: Team, open_phone: Phones, service: PushService
 ) -> None:
