@@ -145,8 +145,12 @@ function renderStart(me, server, giveFile) {
     h(
       "ul.rows.ways",
       { "aria-label": "Ways to start" },
-      way("Fill in the form", () => navigate("#/limits"), "Tick your allergies, diet, busy times and budget."),
-      way("Give it a file", giveFile, "A calendar, a CV, a diary or an exported chat."),
+      way("Give it a file", giveFile, "Your notes, a calendar, a CV or an exported chat."),
+      way(
+        "Fill in the form",
+        () => navigate("#/limits"),
+        "Tick what never works for you, such as a time, a price or a food.",
+      ),
       way("Five-minute interview", server.model ? () => navigate("#/chat/interview") : null, interview),
     ),
     h("small", "Do you have a twin on another Parley? ", h("a", { href: "#/account" }, "Import its export"), "."),
