@@ -220,13 +220,16 @@ def _answer_request(room: RoomReport) -> tuple[Approval, str]:
     if room.challenged_in:
         return "go", "It holds, but is being challenged. Build nothing more on it, and read this room again later."
     if room.outcome == "decided":
-        return "go", "It is in the plan. Go ahead."
+        return "go", "It is in the plan. Go ahead." + (
+            " Heed the `objections` where you can." if room.objections else ""
+        )
     if room.status == "cancelled":
         return "stop", "It was withdrawn. Do not do it."
     if room.status == "closed":
         return "stop", "People did not agree to it. Do not do it."
     if room.status != "counting" and not room.is_under_review:
-        return "wait", "People have until `closes_at` to answer. Do other work, and read this room again later."
+        step = "Revise it to meet the `objections`" if room.objections else "Do other work"
+        return "wait", f"People have until `closes_at` to answer. {step}, and read this room again later."
     if room.status == "counting" or not (room.proposal or room.has_failed):
         return "wait", "The twins are still checking it. Read this room again in a few seconds. Do not ask anew."
     if room.proposal is None:

@@ -76,6 +76,8 @@ def test_an_unfinished_review_has_no_objection_to_the_version_before() -> None:
         ({"status": "closed", "outcome": "none_acceptable"}, "stop", "did not agree"),
         ({"status": "open", "is_under_review": True, "has_failed": True}, "stop", "could not be checked"),
         ({"status": "open", "is_under_review": True}, "wait", "in a few seconds"),
+        ({"status": "open"}, "wait", "Do other work"),
+        ({"status": "open", "objections": [{"speaker": "Ana", "kind": "objection", "text": "No."}]}, "wait", "Revise"),
     ],
 )
 def test_a_request_that_is_undecided_or_unchecked_is_no_go(state: dict[str, Any], answer: str, advice: str) -> None:
