@@ -1,6 +1,6 @@
 // The inbox, and its badge in the masthead.
 
-import { get, path, poll, post } from "../lib/api.js";
+import { get, path, poll, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
@@ -72,8 +72,23 @@ async function markFollowed(me, { kind, link, project, room_id }) {
   refreshBadge();
 }
 
-/** @param {Api.NotificationOut} notification @param {Action} onclick */
-const renderNotification = ({ heading, title, text, link, created_at, read, project, task }, onclick) =>
+/**
+ * The button that takes a free task, or marks the reader's own as done.
+ * @param {Session} me @param {string} id The project's. @param {string} line @param {boolean} isFree
+ */
+function renderTaskButton(me, id, line, isFree) {
+  const body = { person: me.uid, ...(isFree ? { is_mine: true } : { is_done: true }) };
+  const mark = async () => {
+    await put("/projects/{id}/tasks/{line}", { id, line, body });
+    fill(element, h("p", { role: "status" }, isFree ? "It is your task now." : "It is marked as done."));
+  };
+  /** @type {HTMLElement} */
+  const element = actions(button(isFree ? "Take" : "Done", mark));
+  return element;
+}
+
+/** @param {Session} me @param {Api.NotificationOut} notification @param {Action} onclick */
+const renderNotification = (me, { kind, heading, title, text, link, created_at, read, project, task }, onclick) =>
   h(
     "li",
     { "aria-label": `${heading}: ${title}` },
@@ -88,7 +103,7 @@ const renderNotification = ({ heading, title, text, link, created_at, read, proj
       ),
       !read && tag("New", "chosen"),
     ),
-    project && task && actions(h("a.button", { href: path`#/ask/${project}/${task}` }, "Change this")),
+    project && task && renderTaskButton(me, project, task, kind === "task_free"),
   );
 
 /** @param {Session} me @param {string} id */
@@ -187,7 +202,7 @@ export async function inboxView({ me }) {
       .sort((one, other) => Number(WAITING.includes(other.kind)) - Number(WAITING.includes(one.kind)));
     const rows = news.map(
       (notification) =>
-        digests.get(notification.id) ?? renderNotification(notification, () => markFollowed(me, notification)),
+        digests.get(notification.id) ?? renderNotification(me, notification, () => markFollowed(me, notification)),
     );
     fill(list, rows).hidden = !news.length;
   };

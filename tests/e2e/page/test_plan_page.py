@@ -58,7 +58,7 @@ def test_tasks_are_marked_on_the_plan(
 
     wait_for(count_reminders, "Ben is reminded")
     tab.open_as(ben, f"{server.url}/#/inbox")
-    expect(tab.page.get_by_role("link", name="Change this")).to_have_attribute("href", f"#/ask/page-todo/{logo.id}")
+    expect(tab.item("Due soon: Logo").get_by_role("button", name="Done")).to_be_visible()
     tab.check_layout("reminder")
     tab.follow("Due soon")
     expect(own).to_contain_text("Logo")
