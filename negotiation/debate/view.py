@@ -179,6 +179,7 @@ class DebateView:
             title=self._name_proposal(),
             notice=self._write_notice(),
             takes_answers=self._history.status == "open" and not self._history.is_under_review,
+            by_mediator=not self._debate.config.is_plan,
         )
 
     def _name_proposal(self) -> str:

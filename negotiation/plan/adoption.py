@@ -10,9 +10,9 @@ from parley.events.project import PlanAmended
 from parley.identity import derive_id
 from parley.options import Facts, Option, join_facts
 from parley.plan import Decision, Lifetime, PlanLine, ProjectPlan
+from parley.rooms.card import word_points
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
-from parley.text.points import list_points
 
 
 class _Part(NamedTuple):
@@ -65,7 +65,7 @@ def build_amendment(
         agreed=len(ending.agreed) if config.has_debate and result.adopted else None,
         settled=sorted(ending.settled),
         challengers=unanswered if is_debated and not challenged else (),
-        lines=_list_lines(question, adopted, ending, members),
+        lines=_list_lines(config, adopted, ending, members),
     )
     ends = result.ends
     if challenged and challenged.holding and not result.adopted and result.outcome not in ("failed", "cancelled"):
@@ -78,16 +78,17 @@ def build_amendment(
 
 
 def _list_lines(
-    question: RoomQuestion, adopted: Sequence[Option], ending: RoundEnd, members: Collection[str]
+    config: RoomConfig, adopted: Sequence[Option], ending: RoundEnd, members: Collection[str]
 ) -> list[PlanLine]:
     """Return the lines of the adopted options. A task is only offered to an owner who has not agreed in person."""
+    question = config.question
     result = ending.result
     meetings = result.winner.facts.meetings if result.winner else ()
     gone = set(question.participants).difference(members)
 
     lines = []
     for option in adopted:
-        for part in _split_option(question, option):
+        for part in _split_option(config, option):
             missing = (result.absent.get(meetings.index(meeting) + 1, ()) for meeting in part.facts.meetings)
             line = PlanLine(
                 id=_derive_line_id(question.room, len(lines)),
@@ -130,13 +131,13 @@ def _derive_line_id(room: str, number: int) -> str:
     return derive_id("line", room, number).hex[:12]
 
 
-def _split_option(question: RoomQuestion, option: Option) -> list[_Part]:
+def _split_option(config: RoomConfig, option: Option) -> list[_Part]:
     """Return the lines that adopting an option adds to the plan.
 
     Finishing a task or an occasion finishes its whole line, so whatever outlives that gets a line of its own.
     """
     is_resolution = option.text.startswith(f"{option.label}\n\n")  # The remarks on a poll's option follow directly.
-    return _split_resolution(question, option) if is_resolution else _split_choice(question, option)
+    return _split_resolution(config, option) if is_resolution else _split_choice(config.question, option)
 
 
 def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
@@ -156,7 +157,7 @@ def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
     return [_Part(text, rest.replace(tasks=()), is_for_occasion=not is_lasting), *own_lines]
 
 
-def _split_resolution(question: RoomQuestion, option: Option) -> list[_Part]:
+def _split_resolution(config: RoomConfig, option: Option) -> list[_Part]:
     """Return a line for each point of a resolution, with the facts that it states, and one for each other fact."""
     facts = option.facts.split()
     stated_in = dict(enumerate(option.stated_in))
@@ -164,7 +165,7 @@ def _split_resolution(question: RoomQuestion, option: Option) -> list[_Part]:
 
     stated: defaultdict[int, list[Facts]] = defaultdict(list)
     own_lines = []
-    points = list_points(option.details) or (option.label,)
+    points = [point.describe() for point in word_points(option, not config.is_plan)] or [option.label]
     for index, fact in enumerate(facts):
         number = stated_in.get(index, 0)
         outlives_point = fact.list_recurring_costs() and number in taken
@@ -172,7 +173,7 @@ def _split_resolution(question: RoomQuestion, option: Option) -> list[_Part]:
         if 0 < number <= len(points) and not (shares_point or outlives_point):
             stated[number].append(fact)
         else:
-            own_lines.append(_describe_alone(question, fact))
+            own_lines.append(_describe_alone(config.question, fact))
 
     parts = [_Part(text, join_facts(stated[n]), n in option.for_occasion) for n, text in enumerate(points, 1)]
     return [*parts, *own_lines]

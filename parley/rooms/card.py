@@ -2,9 +2,10 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from functools import partial
+from itertools import zip_longest
 from zoneinfo import ZoneInfo
 
 from parley.options import Facts, Option, Task, split_lines
@@ -61,6 +62,7 @@ def build_card(
     title: str,
     notice: str,
     takes_answers: bool,
+    by_mediator: bool = False,
 ) -> ProposalCard:
     """Return all that an agreement names, with each thing once, and what it means for the reader.
 
@@ -68,11 +70,12 @@ def build_card(
         earlier: The version to compare it with, or else itself. Only whoever answered another one gets marked lines.
         title: What it is and whose, such as "The agent's proposal".
         notice: Why it is not firm, if it is not.
+        by_mediator: As for `word_points`.
     """
     own = reader.own if takes_answers else None
     person = reader.person if own else None  # Of a closed room, the plan says what is whose.
-    lines = _list_lines(question, resolution, reader, person)
-    marked = _mark_changes(lines, _list_lines(question, earlier, reader, person))
+    lines, before = (_list_lines(question, version, reader, person, by_mediator) for version in (resolution, earlier))
+    marked = _mark_changes(lines, before)
     headline, *lines = marked if own and own.is_asked_again else lines
 
     text = [headline.describe()]
@@ -87,6 +90,22 @@ def build_card(
         changes=[line.quote() for line in marked if line.mark != "kept"],
     )
     return _add_own_part(card, reader.own, takes_answers) if reader.own else card
+
+
+def word_points(resolution: Option, by_mediator: bool) -> list[Point]:
+    """Return a resolution's points as its card and the plan word them.
+
+    The mediator is asked for rows that can be read alone. Anybody else's keep their columns, which may reverse them.
+    """
+    tasks = [number for number, fact in zip(resolution.stated_in, resolution.facts.split(), strict=False) if fact.tasks]
+    points = enumerate(read_points(resolution.details), 1)
+    return [point.drop_columns(is_task=number in tasks) if by_mediator else point for number, point in points]
+
+
+def describe_own_facts(question: RoomQuestion, facts: Facts, zone: ZoneInfo, person: str) -> list[str]:
+    """Return a line for each fact that asks something of a `person`, as in "Book the flat: 3 h · due Fri 19 Jun"."""
+    described = [_describe_fact(question, fact, zone, person) for fact in facts.replace(dishes=()).split()]
+    return [replace(fact, value=fact.value.removeprefix("You").removeprefix(" · ")).describe() for fact in described]
 
 
 def repeats_headline(resolution: Option) -> bool:
@@ -116,11 +135,13 @@ def _add_own_part(card: ProposalCard, own: OwnAnswer, takes_answers: bool) -> Pr
     return card.replace(receipt=receipt, buttons=_BUTTONS_AFTER.get(own.response, ("agree", "object")))
 
 
-def _list_lines(question: RoomQuestion, resolution: Option, reader: CardReader, person: str | None) -> list[CardLine]:
+def _list_lines(
+    question: RoomQuestion, resolution: Option, reader: CardReader, person: str | None, by_mediator: bool
+) -> list[CardLine]:
     """Return the headline, each point with the facts that it states, the other facts, and the lines that end."""
-    points = read_points(resolution.details)
+    points = word_points(resolution, by_mediator)
     stated_in = dict(enumerate(resolution.stated_in))
-    if _loses_words(resolution.details, points):
+    if _loses_words(resolution.details, read_points(resolution.details)):
         points = [Point(cells=(line,)) for line in split_lines(resolution.details)]
         stated_in = {}
 
@@ -194,19 +215,19 @@ def _describe_task(question: RoomQuestion, task: Task, person: str | None) -> _F
 def _join_point(point: Point, facts: Sequence[_Fact]) -> CardLine:
     """Return a point with the values of its facts, which always show, since the words could say otherwise.
 
-    They take the place of a table's cells that hold exactly the same, unless two cells do: one says something else.
+    In a row without columns, they take the place of the cells that hold exactly the same.
     A label shows unless the point has most of it.
     """
-    repeated = facts[0].spellings if len(facts) == 1 and point.columns else ()
-    cells = [
-        cell or "-" for cell in point.cells if cell.replace(",", "") not in repeated or point.cells.count(cell) > 1
-    ]
+    repeated = facts[0].spellings if len(facts) == 1 and len(point.cells) > 1 and not point.columns else ()
+    named = [f"{column}: {cell or '-'}" if column else cell for column, cell in zip_longest(point.columns, point.cells)]
+    cells = [cell for cell in named if cell and cell.replace(",", "") not in repeated]
     text = f"{point.number} {' · '.join(cells)}".strip()
 
     notes = [fact.value if len(facts) == 1 and fact.is_named_in(text) else fact.describe() for fact in facts]
-    heading = ": ".join(filter(None, [point.heading.removesuffix(": "), " · ".join(point.columns)]))
     is_yours = any(fact.is_yours for fact in facts)
-    return CardLine(heading=heading, text=text, facts=tuple(filter(None, notes)), is_yours=is_yours)
+    return CardLine(
+        heading=point.heading.removesuffix(": "), text=text, facts=tuple(filter(None, notes)), is_yours=is_yours
+    )
 
 
 def _mark_changes(lines: Sequence[CardLine], before: Sequence[CardLine]) -> list[CardLine]:

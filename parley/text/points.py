@@ -24,8 +24,18 @@ class Point(NamedTuple):
 
     def describe(self) -> str:
         """Return it after its heading, with a row as in "Task: Hosting; Who: Ana"."""
-        cells = zip_longest(self.columns, self.cells)
-        return self.heading + "; ".join(f"{column}: {cell}" if column else cell for column, cell in cells if cell)
+        cells = [
+            f"{column}: {cell}" if column else cell for column, cell in zip_longest(self.columns, self.cells) if cell
+        ]
+        return self.heading + ("; " if self.columns else " · ").join(cells)
+
+    def drop_columns(self, *, is_task: bool) -> "Point":
+        """Return a row without its columns if it is a label and a sentence, or who does which task by when."""
+        if len(self.cells) == 2 and self.cells[1].endswith("."):
+            label, sentence = self.cells
+            text = sentence if not label or sentence.startswith(f"{label} ") else f"{label}: {sentence}"
+            return Point((text,), heading=self.heading)
+        return self._replace(columns=()) if is_task and len(self.cells) == len(set(self.cells)) == 3 else self
 
 
 def list_points(markdown: str) -> tuple[str, ...]:

@@ -106,7 +106,7 @@ class JourneyContract:
         see(ben, direct[ben.id], "You have objected. The mediator, not the group")
         assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
         ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
-        revised = see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
+        revised = see(cleo, group, "• Lane: Small · Price: $$ (<€12)", "Agree to proposal 2")
         assert "19:00" in revised.text
         assert "• Book a lane — Ben · 1 h" in revised.text
         assert first.id not in [seen.id for seen in cleo.read(group)]

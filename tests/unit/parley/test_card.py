@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from parley.options import Dish, Expense, Facts, Option, Task
-from parley.rooms.card import CardReader, build_card
+from parley.rooms.card import CardReader, build_card, word_points
 from parley.rooms.config import shorten_title
 from parley.rooms.proposals import make_resolution
 from parley.rooms.public_debate import OwnAnswer, ProposalCard
@@ -24,9 +24,20 @@ def resolve(decision: str, *stated_in: int, headline: str = "We go", **facts: ob
     return make_resolution(headline, decision, Facts(**facts)).replace(stated_in=stated_in)
 
 
-def show(resolution: Option, earlier: Option | None = None, person: str = "ben", **own: object) -> ProposalCard:
+def show(
+    resolution: Option, earlier: Option | None = None, person: str = "ben", by_mediator: bool = True, **own: object
+) -> ProposalCard:
     reader = CardReader(QUESTION.zone, person, OWN.replace(**own))
-    return build_card(QUESTION, resolution, earlier or resolution, reader, title="", notice="", takes_answers=True)
+    return build_card(
+        QUESTION,
+        resolution,
+        earlier or resolution,
+        reader,
+        title="",
+        notice="",
+        takes_answers=True,
+        by_mediator=by_mediator,
+    )
 
 
 def read(card: ProposalCard) -> list[str]:
@@ -38,12 +49,35 @@ def test_a_task_in_a_table_looks_as_on_the_plan(day: str) -> None:
     resolution = resolve(TABLE.format("Ana", day), 1, tasks=[FLAT])
     assert read(show(resolution)) == ["Book the flat — Ana · due Fri 19 Jun"]
     assert read(show(resolution, person="ana")) == ["For you: Book the flat — You · due Fri 19 Jun"]
-    assert show(resolution).lines[0].heading == "Who · What · By"
+    assert show(resolution).lines[0].heading == ""
+    assert word_points(resolution, by_mediator=True)[0].describe() == f"Ana · Book the flat · {day}"
+
+
+@pytest.mark.parametrize(
+    ("row", "line"),
+    [
+        ("Borrowing | Borrowing is free.", "Borrowing is free."),
+        ("Safety | Saws need a briefing.", "Safety: Saws need a briefing."),
+    ],
+)
+def test_the_mediators_sentence_in_a_table_is_one_line_on_the_card_and_in_the_plan(row: str, line: str) -> None:
+    resolution = resolve(f"| Matter | Rule |\n|---|---|\n| {row} |")
+    assert show(resolution).text == f"We go\n\n- {line}"
+    assert [point.describe() for point in word_points(resolution, by_mediator=True)] == [line]
+
+
+def test_a_row_keeps_the_columns_that_it_may_need() -> None:
+    assert read(show(resolve("| Who | Pays |\n|---|---|\n| Ana | 5 EUR |"))) == ["Who: Ana · Pays: 5 EUR"]
+    planned = resolve("| Idea | Rejected |\n|---|---|\n| Income | We show adverts. |")
+    assert read(show(planned, by_mediator=False)) == ["Idea: Income · Rejected: We show adverts."]
+    assert word_points(planned, by_mediator=False)[0].describe() == "Idea: Income; Rejected: We show adverts."
 
 
 def test_a_name_in_two_columns_shows_in_both() -> None:
     table = "| Who | What | Who pays |\n|---|---|---|\n| Ana | Book the flat | Ana |"
-    assert read(show(resolve(table, 1, tasks=[FLAT]))) == ["Ana · Book the flat · Ana — Ana · due Fri 19 Jun"]
+    assert read(show(resolve(table, 1, tasks=[FLAT]))) == [
+        "Who: Ana · What: Book the flat · Who pays: Ana — Ana · due Fri 19 Jun"
+    ]
 
 
 def test_words_and_facts_that_differ_both_show() -> None:
