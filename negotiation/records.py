@@ -12,6 +12,7 @@ from negotiation.poll.record import complete_record
 from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from parley.options import Option
+from parley.rooms.card import describe_own_facts
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
@@ -58,8 +59,8 @@ def describe_for_person(
     """
     facts = winner.facts
     missed = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person in absent.get(n, ())]
-    own = facts.replace(meetings=[meeting for meeting in facts.meetings if meeting not in missed], dishes=())
-    return own.select(person).describe(question.get_name, question.zone, zone)
+    own = facts.replace(meetings=[meeting for meeting in facts.meetings if meeting not in missed])
+    return describe_own_facts(question, own.select(person), zone, person)
 
 
 def format_markdown(record: DecisionRecord) -> str:

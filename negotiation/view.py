@@ -35,6 +35,7 @@ from parley.identity import PersonId, ProjectId, RoomId
 from parley.journal import StoredEvent, select
 from parley.options import Option, join_facts
 from parley.plan import Decision
+from parley.rooms.card import describe_own_facts
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
@@ -307,7 +308,7 @@ class RoomView:
         zone = ZoneInfo(timezone or question.timezone)
         if decision:
             own = join_facts([decision.select_facts(line, person) for line in decision.holding])
-            return question.describe_facts(own.replace(dishes=()), zone)
+            return describe_own_facts(question, own, zone, person)
         return describe_for_person(question, winner, result.absent if result else {}, person, zone)
 
     def _show_winner(self, result: Result) -> Option | None:

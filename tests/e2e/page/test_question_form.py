@@ -1,5 +1,6 @@
 """The editable preview of a question, in a real browser whose zone is Lisbon's."""
 
+import re
 from datetime import datetime
 
 from playwright.sync_api import Route, expect
@@ -165,7 +166,7 @@ def test_tasks_get_a_period_and_rules(keyless_server: RunningServer, keyless_cli
     tab.page.get_by_role("group", name="paint it").get_by_label("Not the same person as").fill("sand the boat")
     tab.check_layout("task-form")
     tab.press("Ask the group")
-    expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Jul 2026")
+    expect(tab.record.get_by_role("list", name="For you")).to_contain_text(re.compile(r"due \w+ \d+ Jul"))
 
     expect(tab.page.get_by_role("radiogroup", name="paint it").locator("small").first).to_have_text("14 h")
     [tasks] = keyless_client.room(tab.last_segment)["understanding"]["lists"]

@@ -169,7 +169,7 @@ async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
     room = DebateHarness(ScriptedMediator([proposal]), Debater("ana"), Debater("ben"))
     await room.run()
     assert await room.journal.read("twin/ana") == []
-    assert (await room.show("ben")).you.for_you == ["Bake: Ben, 2 h, 5 Jun 2026"]
+    assert (await room.show("ben")).you.for_you == ["Bake: 2 h · due Fri 5 Jun"]
 
     await room.send(CloseRequested())
     [ana] = select_events(await room.journal.read("twin/ana"), TimeBooked)

@@ -68,7 +68,7 @@ async def test_everybody_reads_only_their_own_tasks() -> None:
     poll = Poll(make_tasks(cooking=3, driving=1), {"cooking": 5}, {"driving": 5})
     await poll.count(CloseRequested())
     assert (await poll.read_notice("decided", "ana"))[1:] == [
-        "For you: cooking: Ana, 3 h",
+        "For you: cooking: 3 h",
         "“cooking” is only offered to you. Accept or decline it in the plan.",
     ]
     assert (await poll.read_notice("decided", "cem"))[1:] == []
@@ -95,4 +95,4 @@ async def test_an_open_secret_poll_tells_nobody_their_part() -> None:
     assert ListedRoom.from_events(await poll.events()).summary.work == {}
 
     await poll.count(CloseRequested())
-    assert view_openly(await poll.events(), "ana").describe_for_reader() == ["cooking: Ana, 3 h"]
+    assert view_openly(await poll.events(), "ana").describe_for_reader() == ["cooking: 3 h"]
