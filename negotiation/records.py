@@ -26,7 +26,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     config = history.get_config()
     blank = DecisionRecord(
         title=config.short_title,
-        question=config.question.text,
+        question=config.complete_title(config.question.text),
         status=history.status,
         byline=_write_byline(history),
         headline="",
@@ -41,9 +41,8 @@ def state_result(history: RoomHistory, result: Result) -> str:
     """Return the headline of a closing. It may be kept for good, as it has no words that anybody can withdraw."""
     if not history.get_config().has_debate:
         return state_poll_result(history, result)
-    return (
-        join_sentences(result.winner.label, describe_firmness(result)) if result.winner else describe_firmness(result)
-    )
+    headline = history.get_config().complete_title(result.winner.label) if result.winner else ""
+    return join_sentences(headline, describe_firmness(result))
 
 
 def describe_for_person(

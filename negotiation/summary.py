@@ -118,7 +118,7 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
     """
     listed = history.get_config(history.last_count).question.options
     may_go = not history.last_count.closed_by and any(option not in listed for option in result.adopted)
-    return result.winner.label if result.winner and not may_go else None
+    return history.get_config().complete_title(result.winner.label) if result.winner and not may_go else None
 
 
 def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:

@@ -139,10 +139,11 @@ class DebateView:
             return blank.replace(headline=self._write_notice())
 
         resolution = self.proposal.resolution
+        headline = self._debate.config.complete_title(resolution.label)
         text = f"{resolution.details}\n\n{self.proposal.explain()}".strip()
-        record = blank.replace(headline=resolution.label, text=text, written_by=self._name_author())
+        record = blank.replace(headline=headline, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
-            return record.replace(headline=self._write_notice(), text=f"**{resolution.label}**\n\n{text}")
+            return record.replace(headline=self._write_notice(), text=f"**{headline}**\n\n{text}")
         return record.replace(count=f"{self._write_notice()} {self._write_count()}".strip())
 
     def _name_author(self) -> Literal["mediator", "planner"]:
@@ -155,7 +156,7 @@ class DebateView:
             id=resolution.id,
             version=max(1, len(self._debate.versions)),
             author=self._name_author(),
-            headline=resolution.label,
+            headline=self._debate.config.complete_title(resolution.label),
             decision=resolution.details,
             explanation=proposal.explain(),
             diff=proposal.diff,

@@ -55,7 +55,9 @@ def build_amendment(
     decision = Decision(
         room_id=question.room,
         title=config.short_title,
-        headline=adopted[0].label if is_debated and adopted[0].label != config.short_title else "",
+        headline=adopted[0].label
+        if is_debated and config.complete_title(adopted[0].label) != config.short_title
+        else "",
         is_firm=not (result.provisional or result.is_best_guess or result.outcome == "tied"),
         is_provisional=result.provisional,
         is_debated=is_debated,

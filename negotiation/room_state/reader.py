@@ -89,7 +89,9 @@ class VisibleRoom:
         """Convert a message into its public form for this reader, with its author's name."""
         if message.person == MEDIATOR:
             voice = "planner" if self._config.is_plan else "mediator"
-            return publish_message(message, "", None).replace(voice=voice, label=f"The {self._config.proposer}")
+            return publish_message(message, "", None).replace(
+                text=self._config.complete_title(message.text), voice=voice, label=f"The {self._config.proposer}"
+            )
 
         name = self._config.format_names([message.person])
         published = publish_message(message, name, self.reader.person)

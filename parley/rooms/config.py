@@ -47,6 +47,7 @@ MAX_ASSIGNEES = 24
 MAX_NAMES = 12
 """The most people whom one sentence names."""
 MAX_TITLE_CHARS = 60
+_MAX_REQUEST_CHARS = 160
 
 Mode = Literal["debate", "poll"]
 
@@ -160,7 +161,11 @@ class RoomConfig(RoomTerms):
     @property
     def short_title(self) -> str:
         """What the room is called wherever it is named: its `title`, or else the start of its question."""
-        return shorten_title(self.title or self.question.text)
+        return name_room(self.title, self.question.text, self.has_planner)
+
+    def complete_title(self, text: str) -> str:
+        """Return a text for readers. The question and headline of a request for approval are cut, unlike its title."""
+        return self.short_title if self.asks_approval and text == self.question.text else text
 
     @property
     def is_secret(self) -> bool:
@@ -277,14 +282,19 @@ class RoomConfig(RoomTerms):
         return Random(f"{config.hash}/{purpose}")
 
 
-def shorten_title(text: str) -> str:
-    """Return a text as one printable line of at most `MAX_TITLE_CHARS`, cut after a word unless that loses half."""
+def name_room(title: str, question: str, has_planner: bool) -> str:
+    """Return a room's title, or else the start of its question. A planner's title may be a whole sentence."""
+    return shorten_title(title or question, _MAX_REQUEST_CHARS if title and has_planner else MAX_TITLE_CHARS)
+
+
+def shorten_title(text: str, max_chars: int = MAX_TITLE_CHARS) -> str:
+    """Return a text as one printable line of at most `max_chars`, cut after a word unless that loses half."""
     line = sanitize_title(text, "A decision")
-    if len(line) <= MAX_TITLE_CHARS:
+    if len(line) <= max_chars:
         return line
-    end = line.rfind(" ", MAX_TITLE_CHARS // 2, MAX_TITLE_CHARS)
+    end = line.rfind(" ", max_chars // 2, max_chars)
     if end < 0:
-        end = MAX_TITLE_CHARS - 1
+        end = max_chars - 1
     return line[:end].rstrip(" ,;:.") + "…"
 
 

@@ -27,7 +27,14 @@ class Heading(Value):
     def from_config(cls, config: RoomConfig) -> Self:
         """Take the heading from the configuration with which a room opened."""
         fields = config.question.model_dump(include=set(cls.model_fields))
-        return cls.model_validate(fields | {"title": config.title, "has_planner": config.has_planner})
+        return cls.model_validate(
+            fields
+            | {
+                "text": config.complete_title(config.question.text),
+                "title": config.title,
+                "has_planner": config.has_planner,
+            }
+        )
 
 
 class Closing(Value):

@@ -10,7 +10,7 @@ from negotiation.questions.job import PlanParser
 from parley.attributes import Price
 from parley.errors import RequestError
 from parley.identity import ProjectId, Title
-from parley.rooms.config import DEFAULT_WAIT, RoomConfig, check_deadline
+from parley.rooms.config import DEFAULT_WAIT, RoomConfig, check_deadline, name_room
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
@@ -167,4 +167,10 @@ async def _configure_plan(body: PlanIn, services: Services, access: Access, room
     request = request.replace(mode="debate", timezone=await find_zone(access.caller.person, services))
     config = await configure_room(room, request, PlanParser(), services)
     by_planner = body.project in access.caller.plans
-    return config.replace(is_plan=True, by_planner=by_planner, asks_approval=body.asks_approval, read_by="planner")
+    return config.replace(
+        title=name_room(body.text, "", has_planner=True) if body.asks_approval else config.title,
+        is_plan=True,
+        by_planner=by_planner,
+        asks_approval=body.asks_approval,
+        read_by="planner",
+    )

@@ -21,7 +21,7 @@ from parley.identity import room_address
 from parley.journal import StoredEvent
 from parley.plan import ProjectPlan
 from parley.ports import Journal
-from parley.rooms.config import RoomConfig, shorten_title
+from parley.rooms.config import RoomConfig, name_room
 from parley.rooms.outcomes import Question
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.summary import Closing, Heading, Standing
@@ -63,7 +63,7 @@ class ListedRoom:
     @property
     def title(self) -> str:
         """The same as `RoomConfig.short_title`."""
-        return shorten_title(self.asked.title or self.asked.text)
+        return name_room(self.asked.title, self.asked.text, self.asked.has_planner)
 
     @cached_property
     def closing(self) -> Closing | None:

@@ -266,6 +266,15 @@ def test_twins_do_not_settle_away_what_people_have_agreed_to_keep(
     assert club.planner.get_room(ask(club, by_price)).answer == "wait"
 
 
+def test_a_sentence_is_shown_whole_and_is_one_line_of_the_plan(llm: ScriptedEndpoint, club: Club) -> None:
+    sentence = "List the dishes in alphabetical order, with a search box at the top of the page."
+    llm.play(Scenario(content={sentence: 95}))
+    room = club.planner.get_room(ask(club, sentence))
+    assert (room.answer, room.title) == ("go", sentence)
+    assert "…" not in room.model_dump_json()
+    assert club.planner.get_plan_markdown(club.id).count("List the dishes") == 1
+
+
 def test_a_digest_says_an_intention_once(server: RunningServer, client: ApiClient, club: Club) -> None:
     room = ask(club, SMALL)
     backdate_decisions(server, [club.id])

@@ -3,6 +3,7 @@
 from parley.errors import RequestError
 from parley.identity import fit_title
 from parley.options import KEEP_AS_IT_IS, Facts
+from parley.rooms.config import shorten_title
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.requests import ListRequest, OptionRequest, restate_decided, restate_list
 from serving.api.operation import operation, route
@@ -39,7 +40,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
     poll = RoomIn(
         project=state.project,
         question=state.question,
-        title=state.title,
+        title=shorten_title(state.title),
         follows=id,
         mode="poll",
         lists=lists,
