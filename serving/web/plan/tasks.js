@@ -57,7 +57,7 @@ function renderGroup(title, name, tasks, reading) {
   if (!tasks.length) return null;
   const overdue = tasks.filter(({ is_overdue }) => is_overdue).length;
   const rows = tasks.map((task) => renderTask(task, reading));
-  const isShort = reading.isFiltered || rows.length <= VISIBLE_TASKS + 1;
+  const isShort = name === "own" || reading.isFiltered || rows.length <= VISIBLE_TASKS + 1;
   return h(
     "section",
     { "aria-label": title },
@@ -76,12 +76,16 @@ function renderTask(task, reading) {
   const date =
     due && !is_overdue && `${is_turn_done && !is_done ? "done for now, next" : "due"} ${formatShortDay(due)}`;
   const facts = joinParts(
-    is_offered ? `Offered to ${isOwn ? "you" : task.owner_name}` : isOwn ? "You" : (task.owner_name ?? "No owner"),
+    is_offered
+      ? `Offered to ${isOwn ? "you" : task.owner_name}`
+      : isOwn && !is_done
+        ? ""
+        : (task.owner_name ?? "No owner"),
     hours && `${formatNumber(hours)} h`,
     task.repeats,
     !mayMove && date,
   );
-  const lateness = due && is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
+  const lateness = due && is_overdue && [facts && " · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
   const summary = [h(is_done ? "s" : "span", label), h("small", facts, lateness)];
   const chooseDay = () => openDayChoice(task, reading, row);
   /** @type {HTMLElement} */

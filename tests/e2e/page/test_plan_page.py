@@ -65,7 +65,7 @@ def test_tasks_are_marked_on_the_plan(
     wait_for(lambda: not count_reminders(), "the reminder is read")
 
     tab.continue_as(ana, "projects/page-todo")
-    expect(own.locator("summary")).to_have_text("HostingYou · 4 h")
+    expect(own.locator("summary")).to_have_text("Hosting4 h")
     expect(tab.page.get_by_role("region", name="What holds").locator("summary")).to_have_text([PRICE, FREE])
     tab.check_layout("plan")
     assert list_serious_findings(tab.page) == []
