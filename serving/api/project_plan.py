@@ -92,6 +92,11 @@ class PlanDecision(Schema):
     may_challenge: bool = Field(description="You did not answer it in person, and can still challenge it.")
     lines: list[ShownLine]
 
+    @property
+    def is_one_line(self) -> bool:
+        """Whether its title says all that it decides, as that of a planner's small request does."""
+        return [describe_line(line) for line in self.lines] == [self.title] and self.is_firm and not self.challenged_in
+
 
 class PlanOut(Schema):
     """What holds of a project's decisions."""
@@ -389,7 +394,7 @@ def _write_blocks(plan: PlanOut) -> Iterator[str]:
     for heading, by_twins in ("What holds", False), ("Settled by twins", True):
         if decisions := [decision for decision in plan.decisions if decision.is_settled_by_twins == by_twins]:
             yield f"## {heading}"
-            yield from map(_write_decision, decisions)
+            yield from map(_write_decision, sorted(decisions, key=lambda decision: decision.is_one_line))
 
 
 def _write_decision(decision: PlanDecision) -> str:
@@ -399,4 +404,4 @@ def _write_decision(decision: PlanDecision) -> str:
     challenged = " It is being challenged." if decision.challenged_in else ""
     about = f"{decided}{backing}.{challenged} {escape_markdown(decision.headline)}".strip()
     lines = "\n".join(f"- {escape_markdown(describe_line(line))}" for line in decision.lines)
-    return f"### {escape_markdown(decision.title)}\n\n{about}\n\n{lines}"
+    return f"### {escape_markdown(decision.title)}\n\n{about}" + ("" if decision.is_one_line else f"\n\n{lines}")

@@ -204,7 +204,8 @@ def _build_plan(
 
     readable = [decision for decision in plan.decisions if decision.room_id not in hidden]
     readable.sort(key=lambda decision: decision.is_settled_by_twins)  # Many small things must not crowd out the rest.
-    shown = [decision for decision in readable if words.casefold() in decision.title.casefold()][:_MAX_DECISIONS]
+    asked = [decision for decision in readable if words or not decision.is_one_line]
+    shown = [decision for decision in asked if words.casefold() in decision.title.casefold()][:_MAX_DECISIONS]
     for decision in shown:
         title = f"{'Decided' if decision.is_firm else 'Not firmly decided'}: {decision.title}"
         title += f" ({decision.backing})" if decision.backing else ""

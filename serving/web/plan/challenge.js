@@ -21,10 +21,7 @@ export function renderChallenge(decision, person) {
     );
 
   const open = () => openChallenge(decision, person);
-  return (
-    may_challenge &&
-    h(".actions.challenge", h("small", "This was decided without your answer."), button("Challenge it", open))
-  );
+  return may_challenge && h(".actions.challenge", button("Challenge it", open));
 }
 
 /** @param {{ project: string, room_id: string }} decision @param {string} person The reader. */

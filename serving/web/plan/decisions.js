@@ -22,6 +22,9 @@ const isInQuestion = ({ may_challenge, challenged_in }) => may_challenge || Bool
 /** A decision of which only tasks hold needs no card: they lead to its room. @param {Api.PlanDecision} decision */
 export const hasPoints = (decision) => isInQuestion(decision) || !decision.lines.every(isTask);
 
+/** A planner’s intention is its own title. @param {Api.PlanDecision} decision */
+const isOneLine = ({ title, lines }) => lines.length === 1 && !isTask(lines[0]) && isTakenFrom(title, lines[0].text);
+
 /** What twins alone have settled is listed apart. @param {Api.PlanDecision[]} decisions @param {Reading} reading */
 export function renderDecisions(decisions, reading) {
   const byPeople = decisions.filter((decision) => !decision.is_settled_by_twins);
@@ -33,11 +36,12 @@ export function renderDecisions(decisions, reading) {
 }
 
 /**
- * The newest are shown in full, and older ones by their titles.
+ * The newest are shown in full, and older ones by their titles. Those of one line come last.
  * @param {string} title @param {Api.PlanDecision[]} decisions @param {Reading} reading @param {string} id Its fold's.
  */
 function renderSection(title, decisions, reading, id) {
-  const rows = decisions.map((decision, index) =>
+  const sorted = decisions.toSorted((one, other) => Number(isOneLine(one)) - Number(isOneLine(other)));
+  const rows = sorted.map((decision, index) =>
     renderDecision(decision, reading.isFiltered || index < UNFOLDED || Boolean(decision.challenged_in), reading),
   );
   return h("section", { "aria-label": title }, h("h2.kicker", title), fold(rows, VISIBLE, id, "ul.rows"));
@@ -47,22 +51,23 @@ function renderSection(title, decisions, reading, id) {
 function renderDecision(decision, isUnfolded, reading) {
   const { room_id, has_room, title, headline, is_firm, backing, decided_on, lines } = decision;
   const points = lines.filter((line) => !isTask(line));
-  const facts = joinParts(formatShortDay(decided_on), backing);
-  // A planner’s intention is its own title.
-  const isOneLine = lines.length === 1 && isTakenFrom(title, points[0]?.text);
-  const name = isUnfolded && has_room && !isOneLine ? linkRoom(room_id, title) : title;
-  const heading = h(
-    ".actions",
-    h("h3", { dir: "auto", class: isOneLine && "visually-hidden" }, name),
-    !is_firm && tag("Not firm", "fair"),
-  );
+  const facts = joinParts(`Decided ${formatShortDay(decided_on)}`, backing);
+  const firmness = !is_firm && tag("Not firm", "fair");
+  const challenge = renderChallenge({ ...decision, project: reading.project }, reading.uid);
+  if (isOneLine(decision)) {
+    const about = h(".actions", h("small", facts), firmness, challenge);
+    return h("li.decision.one-line", { "aria-label": title }, renderPoint(lines[0], reading), about);
+  }
+
+  const name = isUnfolded && has_room ? linkRoom(room_id, title) : title;
+  const heading = h(".actions", h("h3", { dir: "auto" }, name), firmness);
   const items = points.map((line) => h("li", renderPoint(line, reading)));
   const body = [
     points.length > 1 && headline && h("p.summed-up", { dir: "auto" }, headline),
     h("ul.points", items),
-    renderChallenge({ ...decision, project: reading.project }, reading.uid),
+    challenge,
   ];
-  if (isUnfolded || isOneLine) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
+  if (isUnfolded) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
   const summary = h("summary", h("div", heading, h("small", facts)));
   return h("li.decision", { "aria-label": title }, h("details", { id: `decision-${room_id}` }, summary, body));
 }
