@@ -183,7 +183,7 @@ async def _send_words(
         receipt = f"That has not counted as an answer. {describe_refusal(error)}"
         return await _tell_mediator(member, update, receipt, room, proposal)
     reader = "The group" if update.command == "tell" or not update.is_direct else "The mediator, not the group,"
-    return await confirm_words(member, update, f"{receipt} {reader} reads it.", room, proposal)
+    return await confirm_words(member, update, f"{receipt} {reader} reads your words.", room, proposal)
 
 
 async def add_words(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
@@ -195,7 +195,9 @@ async def add_words(member: BotMember, update: Incoming, room: str, proposal: st
 
 async def _tell_mediator(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str) -> str:
     await member.call(state_position, room, member.uid, PositionIn(text=update.words, private=True))
-    return await confirm_words(member, update, f"{receipt} The mediator, not the group, reads it.", room, proposal)
+    return await confirm_words(
+        member, update, f"{receipt} The mediator, not the group, reads your words.", room, proposal
+    )
 
 
 async def confirm_words(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str = "") -> str:

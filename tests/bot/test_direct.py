@@ -96,11 +96,11 @@ def chat(club: Club) -> Chat:
 def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat: Chat) -> None:
     chat.start_objection(Move("Bowling", when="Please not that"))
     chat.write("/veto Please not that.", 4)
-    chat.see("You have objected. The mediator, not the group, reads it.", "I have finished")
+    chat.see("You have objected. The mediator, not the group, reads your words.", "I have finished")
     chat.hold_pass()
     see(chat.ben, chat.group, "Bowling")
     chat.write("I hate karaoke with this lot.", 8)
-    chat.see("That is added. The mediator, not the group, reads it.")
+    chat.see("That is added. The mediator, not the group, reads your words.")
     chat.write("I love figs.", 14)
 
     read = chat.hold_pass()
@@ -176,7 +176,7 @@ def test_words_on_a_proposal_that_has_changed_reach_the_mediator_and_after_the_e
     chat.hold_pass()
     revised = see(chat.ana, chat.group, "Bowling", "Agree to proposal 2")
     chat.write("It is too loud.")
-    chat.see("The proposal has changed. The mediator, not the group, reads it.")
+    chat.see("The proposal has changed. The mediator, not the group, reads your words.")
     assert "It is too loud." in chat.hold_pass()
 
     chat.ana.say(chat.group, "/cancel", revised.id)
@@ -197,7 +197,7 @@ def test_lines_beside_a_private_question_are_unspoken_until_one_button_sends_the
     assert "you have yet to answer on “What shall we do?”" in receipt.text
     assert receipt.buttons == ("Send it as my answer",)
     chat.ben.tap(receipt, "Send it as my answer")
-    chat.see("I have your answer. The mediator, not the group, reads it.")
+    chat.see("I have your answer. The mediator, not the group, reads your words.")
     chat.write("I hate driving this lot.")
     read = chat.hold_pass()
     assert [line for line in (VAN, "But only on Friday.", "I hate driving this lot.") if line not in read] == []

@@ -110,7 +110,7 @@ def test_what_was_sent_while_the_server_was_off_counts_although_the_deadline_has
         network.now = deadline + timedelta(minutes=30)
         ben.say(of_ben, "/veto Too loud.")
         club.start((deadline + timedelta(hours=1)).isoformat())
-        be_told(ana, of_ana, "You have objected. The group reads it.")
+        be_told(ana, of_ana, "You have objected. The group reads your words.")
         be_told(ben, of_ben, "You have objected")
 
         later = deadline + timedelta(hours=1) + DEFAULT_WAIT / 10

@@ -209,7 +209,7 @@ class JourneyContract:
         ben.tap(see(ben, direct[ben.id], "“I would swim.” It is 85 % sure", "Put it in my words"), "Put it in my words")
         see(ben, direct[ben.id], "What do you think, and why?")
         ben.say(direct[ben.id], "Neither, I prefer cycling.")
-        be_told(ben, direct[ben.id], "The mediator, not the group, reads it")
+        be_told(ben, direct[ben.id], "The mediator, not the group, reads your words")
         tap(ben, direct[ben.id], "Confirm the guess")
         be_told(ben, direct[ben.id], OUTDATED)
 
