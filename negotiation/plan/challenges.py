@@ -17,8 +17,8 @@ from parley.rooms.proposals import Proposal, announce, make_resolution
 
 _TIME_TO_CHALLENGE = timedelta(weeks=1)
 _EXPLANATION = (
-    "A member who did not answer in person has challenged this decision. Its lines hold while this question is open. "
-    "If it closes undecided, they end, and what they had replaced holds again."
+    "A member who did not answer in person has challenged this decision, so you decide again. It holds meanwhile. "
+    "If you decide nothing, it ends, and anything that it had replaced holds again."
 )
 
 

@@ -76,7 +76,8 @@ def build_card(
     person = reader.person if own else None  # Of a closed room, the plan says what is whose.
     lines, before = (_list_lines(question, version, reader, person, by_mediator) for version in (resolution, earlier))
     marked = _mark_changes(lines, before)
-    headline, *lines = marked if own and own.is_asked_again else lines
+    is_revision = own and own.is_asked_again and not earlier.keeps_plan  # "Keep it as it is" only quoted the plan.
+    headline, *lines = marked if is_revision else lines
 
     text = [headline.describe()]
     for heading, section in group_lines(lines):

@@ -9,10 +9,10 @@ from negotiation.config import RoomRequest
 from negotiation.debate.commands import Object
 from negotiation.plan.challenges import derive_challenge_id, find_obstacle
 from parley.errors import RequestError
-from parley.identity import RoomId, derive_id, fit_title, room_address
+from parley.identity import RoomId, derive_id, room_address
 from parley.llm.cause import bind_cause, current_cause
 from parley.plan import Decision
-from parley.rooms.config import MAX_TITLE_CHARS
+from parley.rooms.config import shorten_title
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.rooms.requests import restate_decided, restate_list
 from serving.api.digests import teach_review
@@ -79,7 +79,8 @@ async def _open_challenge(project: str, decision: Decision, objection: Object, s
     challenge = derive_challenge_id(decision)
     request = await _repeat_question(project, decision, [line.id for line in decision.holding], services)
     with bind_cause(replace(current_cause(), room=challenge)):
-        config = await configure_room(challenge, request.replace(mode="debate"), services.parser, services)
+        # The title comes to head the new lines, and the old one may state the opposite. So the parser writes one.
+        config = await configure_room(challenge, request.replace(mode="debate", title=None), services.parser, services)
     context = config.question.project_context.replace(challenges=decision.room_id)
     await services.rooms.challenge(config.replace(question=config.question.with_context(context)), objection)
 
@@ -147,7 +148,7 @@ async def _repeat_question(
     request = RoomRequest(
         project=project,
         question=decision.title,
-        title=fit_title(f"Reconsider: {decision.title}", MAX_TITLE_CHARS),
+        title=shorten_title(f"Reconsider: {decision.title}"),
         participants=tuple(uid for uid in members if uid in decision.makers or uid in seated),
         ends=tuple(line_ids),
     )

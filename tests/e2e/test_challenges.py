@@ -70,7 +70,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     room = team.challenge(veto=True)
     assert team.challenge(veto=True) == room
     seen = team["ana"].api.wait_for_result(room)
-    assert seen.debate.proposal.headline == "Keep it as it is"
+    assert (seen.title, seen.debate.proposal.headline) == ("Shall we sing outside?", "Keep it as it is")
     assert '"is_challenge":true' in team.llm.list_prompts("MediatorText", REASON)[0]
     assert "exams" not in seen.model_dump_json()
     assert seen.config.opened_by is None

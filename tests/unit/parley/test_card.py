@@ -129,6 +129,11 @@ def test_changes_are_marked_in_place_for_whoever_answered_the_earlier_version() 
     assert [line.mark for line in show(revised, earlier).lines] == ["kept"] * 3
 
 
+def test_what_follows_a_challenge_is_not_compared_with_the_lines_that_it_quoted() -> None:
+    keep = resolve("By car.", headline="Keep it as it is").replace(keeps_plan=True)
+    assert read(show(resolve("By train."), keep, is_asked_again=True)) == ["By train."]
+
+
 @pytest.mark.parametrize(
     ("own", "buttons", "is_warned"),
     [
