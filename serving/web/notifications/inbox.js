@@ -83,7 +83,7 @@ function renderTaskButton(me, id, line, isFree) {
     fill(element, h("p", { role: "status" }, isFree ? "It is your task now." : "It is marked as done."));
   };
   /** @type {HTMLElement} */
-  const element = actions(button(isFree ? "Take" : "Done", mark));
+  const element = actions(button(isFree ? "Take it" : "Done", mark));
   return element;
 }
 
@@ -103,7 +103,7 @@ const renderNotification = (me, { kind, heading, title, text, link, created_at, 
       ),
       !read && tag("New", "chosen"),
     ),
-    project && task && renderTaskButton(me, project, task, kind === "task_free"),
+    project && task && kind !== "changed" && renderTaskButton(me, project, task, kind === "task_free"),
   );
 
 /** @param {Session} me @param {string} id */

@@ -97,6 +97,29 @@ def test_tasks_are_marked_on_the_plan(
     expect(own).to_be_visible()
 
 
+def test_a_task_is_finished_or_taken_from_its_notice(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    ana, ben, _ = decide_launch(client, llm, "page-notice")
+    _, hosting = client.api.get_plan("page-notice").tasks
+    client.api.mark_task("page-notice", hosting.id, is_mine=False, person=ana)
+    wait_for(
+        lambda: (
+            {"task_due", "task_free"} <= {notice.kind for notice in client.api.list_notifications(ben).notifications}
+        ),
+        "Ben hears of both tasks",
+    )
+
+    tab.open_as(ben, f"{server.url}/#/inbox")
+    tab.press("Done")
+    tab.expect_text("It is marked as done.")
+    tab.check_layout("task-notices")
+    tab.press("Take it")
+    tab.expect_text("It is your task now.")
+    tasks = client.api.get_plan("page-notice").tasks
+    assert {task.label: (task.owner, task.is_done) for task in tasks} == {"Logo": (ben, True), "Hosting": (ben, False)}
+
+
 def decide_without_cleo(client: ApiClient, llm: ScriptedEndpoint, project: str) -> tuple[list[str], str]:
     """Create a project whose decision Cleo has missed, and return its members and that room."""
     points = ("We rehearse on Mondays at 19:00.", "Ben takes the bins out every Friday.", "Cleo books the hall.")
