@@ -1,5 +1,5 @@
 # The Parley server with its models. Packages are byte-compiled, which saves each Ray worker seconds at start.
-FROM python:3.12-slim-bookworm
+FROM python:3.14-slim-bookworm
 
 # libgomp1: the embedded graph; rsync: `ray up` sends files into the container with it; wget: KubeRay's probes.
 RUN apt-get update \
@@ -10,7 +10,7 @@ WORKDIR /opt/parley
 
 COPY requirements/extras.lock ./requirements.lock
 RUN pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock \
- && python -m compileall -q -j 0 -x olefile2 /usr/local/lib/python3.12/site-packages
+ && python -m compileall -q -j 0 -x olefile2 /usr/local/lib/python3.14/site-packages
 
 COPY pyproject.toml README.md LICENSE NOTICE serve_app.py ./
 COPY parley ./parley

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from ray.serve import Application
 
 
-def build(settings: Settings) -> "Application":
+def build(settings: Settings) -> Application:
     """Build the Serve application for these settings."""
     from fastapi import FastAPI
     from ray import serve  # reads its options from the environment, which the supervisor sets first
@@ -62,7 +62,7 @@ def _spread_replicas(replicas: int) -> dict[str, Any]:
     return {"max_replicas_per_node": math.ceil(replicas / nodes)} if nodes > 1 else {}
 
 
-def app(_: dict[str, str]) -> "Application":
+def app(_: dict[str, str]) -> Application:
     """Build the application for `serve run`. Its arguments are ignored: settings come from the environment."""
     return build(load_settings())
 

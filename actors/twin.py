@@ -686,7 +686,7 @@ class Twin:
             await self.memory.refresh()
             with bind_scope(room=question.room):
                 yield await self.editor.load_policy(question.project, question, draft, for_conflicts=for_conflicts)
-        except (LlmError, VoteError):
+        except LlmError, VoteError:
             raise
         except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error

@@ -102,7 +102,7 @@ class _Factory:
         self._sizes = sizes
         self._payloads = [_write_entry(number, prose).model_dump_json() for number in range(max(sizes.values()))]
 
-    async def open(self, *_: object) -> "_Factory":
+    async def open(self, *_: object) -> _Factory:
         """Return this factory."""
         return self
 

@@ -151,7 +151,7 @@ def _is_listening(home: Path) -> bool:
         with socket.create_connection(("127.0.0.1", port), timeout=5) as connection:
             connection.sendall(_BOLT_HANDSHAKE)
             return len(connection.recv(4)) == 4
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         return False
 
 

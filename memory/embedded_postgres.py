@@ -175,7 +175,7 @@ def _remove_stale_pid_file(data: Path) -> None:
     pid = pid_file.read_text().split("\n", 1)[0]
     try:
         is_running = Path(psutil.Process(int(pid)).cwd()) == data
-    except (psutil.Error, ValueError):
+    except psutil.Error, ValueError:
         is_running = False
 
     if is_running:

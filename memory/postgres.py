@@ -99,7 +99,7 @@ class AdvisoryLock:
         """Return whether the lock's connection still responds."""
         try:
             await self._monitor.run(self._connection.execute("SELECT 1"))
-        except (psycopg.Error, PeerUnresponsive):
+        except psycopg.Error, PeerUnresponsive:
             return False
         return True
 
@@ -125,7 +125,7 @@ class Postgres:
         self._connect_lock = asyncio.Lock()
         self._batchers: dict[tuple[str, bool], Batcher[dict[str, object], list[tuple[Any, ...]]]] = {}
 
-    async def open(self) -> "Postgres":
+    async def open(self) -> Postgres:
         """Connect, starting the embedded server if necessary, apply migrations and return self."""
         await self.run(migrate)
         return self
@@ -135,7 +135,7 @@ class Postgres:
         while self._pools:
             await self._pools.popitem()[1].close()
 
-    async def __aenter__(self) -> "Postgres":
+    async def __aenter__(self) -> Postgres:
         return await self.open()
 
     async def __aexit__(self, *_: object) -> None:
@@ -317,7 +317,7 @@ class Postgres:
             raise
         return connection
 
-    async def _ensure_pool(self, deadline: float) -> "AsyncConnectionPool[Connection]":
+    async def _ensure_pool(self, deadline: float) -> AsyncConnectionPool[Connection]:
         """Return the current task's pool, opening one if necessary, with retries until the monotonic time `deadline`.
 
         Raises SyncError if Postgres stays unreachable or refuses the login.
@@ -343,7 +343,7 @@ class Postgres:
         self._conninfo = self._source if isinstance(self._source, str) else await self._source()
         return self._conninfo
 
-    async def _open_pool(self, conninfo: str) -> "AsyncConnectionPool[Connection]":
+    async def _open_pool(self, conninfo: str) -> AsyncConnectionPool[Connection]:
         """Open a connection pool, and wait for its first connection."""
         # A plain connection fails at once and with a reason, where a pool would only time out.
         probe = await psycopg.AsyncConnection.connect(conninfo, connect_timeout=5)
@@ -364,7 +364,7 @@ class Postgres:
             raise
         return pool
 
-    async def _discard_pool(self, pool: "AsyncConnectionPool[Connection]") -> None:
+    async def _discard_pool(self, pool: AsyncConnectionPool[Connection]) -> None:
         """Close a broken pool at once, so that the next operation opens a new one."""
         self._pools = {key: other for key, other in self._pools.items() if other is not pool}
         await pool.close(timeout=0)

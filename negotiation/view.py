@@ -261,14 +261,14 @@ class RoomView:
         """What the room holds of the reader's own: their verdicts, questions and messages."""
         return OwnView(self._history, self.reader)
 
-    def show_to(self, reader: Reader) -> "RoomView":
+    def show_to(self, reader: Reader) -> RoomView:
         """Return the same room as another reader may see it."""
         view = RoomView((), reader)
         view._events = self._events
         view._history = self._history
         return view
 
-    def rewind_to(self, version: int) -> "RoomView":
+    def rewind_to(self, version: int) -> RoomView:
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
         past = RoomView([stored for stored in self._events if stored.version <= version], self.reader)
         past._history.hide_words_as_in(self._history)

@@ -51,7 +51,7 @@ def backdate(at: datetime) -> datetime:
     return sent_at if sent_at and sent_at < at - _USUAL_DELAY else at
 
 
-def next_timestamp(clock: "Clock", last: datetime | None) -> datetime:
+def next_timestamp(clock: Clock, last: datetime | None) -> datetime:
     """Return the current time, but at least 1 ms after `last`, so that timestamps keep event order."""
     now = clock.now()
     return now if last is None else max(now, last + timedelta(milliseconds=1))

@@ -35,10 +35,10 @@ class Cost(Value):
         """The sum of input and output tokens."""
         return self.tokens_read + self.tokens_written
 
-    def __add__(self, other: "Cost") -> "Cost":
+    def __add__(self, other: Cost) -> Cost:
         return Cost(**{name: getattr(self, name) + getattr(other, name) for name in Cost.model_fields})
 
-    def round_up(self) -> "Cost":
+    def round_up(self) -> Cost:
         """Round the counts up to coarse steps, such as 10 calls or 5,000 input tokens.
 
         Exact ones would tell how much other people's twins know, and when that changes.
@@ -53,7 +53,7 @@ class PricedCost(Cost):
     is_rounded: bool = Field(default=False, description="The figures are rounded up, for the members' privacy")
 
     @override
-    def round_up(self) -> "PricedCost":
+    def round_up(self) -> PricedCost:
         """Return a copy that is marked as rounded, with coarse counts and the price rounded up to a cent."""
         dollars = self.dollars and math.ceil(self.dollars * 100) / 100
         return PricedCost(**super().round_up().model_dump(), dollars=dollars, is_rounded=True)

@@ -171,7 +171,7 @@ def translate_errors(
     """
     try:
         yield
-    except (ServerError, RequestError):
+    except ServerError, RequestError:
         raise
     except vendor as cause:
         raise kind(f"{message}: {cause}", retryable=retryable, **context) from cause

@@ -3,7 +3,6 @@
 from importlib.metadata import PackageNotFoundError, version
 
 EXTRAS = {
-    "embedded": ("falkordb-bin",),
     "bot": ("aiogram", "aiohttp", "matrix-nio"),
     "caldav": ("caldav", "requests"),
     "google-calendar": (

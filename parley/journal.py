@@ -2,11 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Annotated, Generic, TypeGuard, overload
+from typing import Annotated, Generic, TypeGuard, TypeVar, overload
 from uuid import UUID
 
 from pydantic import AwareDatetime, Field
-from typing_extensions import TypeVar
 
 from parley.events import JournalEvent
 from parley.identity import Address, derive_event_id
@@ -33,7 +32,7 @@ class NewEvent(Value, Generic[E]):
         """The journal ID, derived from the stream and the key."""
         return derive_event_id(self.stream, self.key)
 
-    def to_stored(self, *, version: int, recorded_at: datetime, transaction_id: str) -> "StoredEvent[E]":
+    def to_stored(self, *, version: int, recorded_at: datetime, transaction_id: str) -> StoredEvent[E]:
         """Return the event at a place in the journal. An event that is appended again gets a new place."""
         return StoredEvent(
             stream=self.stream,
@@ -53,11 +52,11 @@ class StoredEvent(NewEvent[E], Generic[E]):
     recorded_at: AwareDatetime
     transaction_id: str
 
-    def with_event(self, event: JournalEvent) -> "StoredEvent":
+    def with_event(self, event: JournalEvent) -> StoredEvent:
         """Return a record with the same place in the journal, but another event."""
         return StoredEvent.model_validate(dict(self) | {"event": event})
 
-    def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "StoredEvent[Expected]":
+    def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> StoredEvent[Expected]:
         """Return this record, typed by its event. Raises ValueError if it has another."""
         (narrowed,) = select([self], expected)
         return narrowed
@@ -66,17 +65,15 @@ class StoredEvent(NewEvent[E], Generic[E]):
 @overload
 def select[Selected: JournalEvent](
     records: Iterable[StoredEvent], *types: type[Selected]
-) -> "list[StoredEvent[Selected]]": ...
+) -> list[StoredEvent[Selected]]: ...
 @overload
-def select[Selected: JournalEvent](
-    records: Iterable[NewEvent], *types: type[Selected]
-) -> "list[NewEvent[Selected]]": ...
+def select[Selected: JournalEvent](records: Iterable[NewEvent], *types: type[Selected]) -> list[NewEvent[Selected]]: ...
 def select(records: Iterable[NewEvent], *types: type[JournalEvent]) -> Sequence[NewEvent]:
     """Return the new or stored events that have one of these types, in their order."""
     return [record for record in records if isinstance(record.event, types)]
 
 
-def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected]) -> TypeGuard["StoredEvent[Selected]"]:
+def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected]) -> TypeGuard[StoredEvent[Selected]]:
     """Return whether a stored event has this type. Unlike `isinstance`, this narrows the record itself."""
     return isinstance(stored.event, type)
 

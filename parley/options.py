@@ -210,7 +210,7 @@ class Facts(Value):
         """
         return [fact for _, facts in self for fact in facts]
 
-    def select(self, person: str) -> "Facts":
+    def select(self, person: str) -> Facts:
         """Return a copy without the meetings, costs and tasks that concern only people other than `person`.
 
         A task without an owner stays, because it may fall to this person.
@@ -229,11 +229,11 @@ class Facts(Value):
         """Return each fact's label, in the order of `list_all`. A dish's has its contents added: "Satay (with soy)"."""
         return [_describe_dish(fact) if isinstance(fact, Dish) else fact.label for fact in self.list_all()]
 
-    def split(self) -> list["Facts"]:
+    def split(self) -> list[Facts]:
         """Return one `Facts` for each single fact, in the order of `list_all`."""
         return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]
 
-    def release_tasks(self, present: Collection[str]) -> "Facts":
+    def release_tasks(self, present: Collection[str]) -> Facts:
         """Return a copy in which each task is unassigned if its owner is not among the `present` person IDs."""
         return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
 

@@ -78,7 +78,7 @@ class PlanLine(Value):
         """Return whether its task repeats, and the turn that `today` is in has been finished."""
         return bool(self.done_through) and today <= self.done_through[-1]
 
-    def change_task(self, **changes: object) -> "PlanLine":
+    def change_task(self, **changes: object) -> PlanLine:
         """Return a copy in which these fields of its task are changed."""
         return self.replace(facts=self.facts.replace(tasks=[task.replace(**changes) for task in self.facts.tasks]))
 

@@ -79,7 +79,7 @@ class Memory(NamedTuple):
     metadata: dict[str, Any]
     score: float = 0.0  # similarity to the query
 
-    def with_score(self, score: float) -> "Memory":
+    def with_score(self, score: float) -> Memory:
         """Return a copy with `score` as its similarity to a search query."""
         return Memory(self.id, self.person, self.text, self.metadata, score)
 

@@ -36,7 +36,7 @@ def _check_zone(name: str) -> str:
     """Return the name of a time zone. Raises ValueError unless it is an IANA name."""
     try:
         return ZoneInfo(name).key
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         raise ValueError("`timezone` must be an IANA name such as Europe/Lisbon") from None
 
 
@@ -332,7 +332,7 @@ def _check_rule(rule: str, first_day: date | None) -> None:
 
     try:
         selects_days = _selects_any_day(parts if first_day else _widen_rule(parts), first_day or date(2000, 1, 1))
-    except (ValueError, IndexError, OverflowError):
+    except ValueError, IndexError, OverflowError:
         raise ValueError("`rrule` must be an RFC 5545 rule such as FREQ=WEEKLY;BYDAY=MO,TH") from None
     if not selects_days:
         raise ValueError("`rrule` selects no day; check that its parts do not contradict each other")
@@ -353,7 +353,7 @@ def load_zone(name: str) -> ZoneInfo:
     """Load a time zone, or UTC if the name is not valid."""
     try:
         return ZoneInfo(name)
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         return ZoneInfo("UTC")
 
 

@@ -29,7 +29,7 @@ class Progress:
         self._total = 0
         self._done = 0
 
-    def __enter__(self) -> "Progress":
+    def __enter__(self) -> Progress:
         self._bar.start()
         return self
 

@@ -164,7 +164,7 @@ def build_directory(adapters: Adapters) -> Directory:
     return Directory(adapters.twin_hosts.list_current, adapters.leases.assign_host)
 
 
-async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, GraphitiGraph, Embedder]":
+async def build_stores(settings: Settings) -> tuple[Mem0Store | Mem0Cloud, GraphitiGraph, Embedder]:
     """Build the memory store, the graph and the embedder. Of a server's processes, only twin hosts call this."""
     # Graphiti takes seconds to import. In a thread, that lets the twins keep answering.
     await asyncio.to_thread(import_module, "graph.graphiti_graph")
@@ -181,7 +181,7 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, Grap
     return memory_store, graph, embedder
 
 
-def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | Mem0Cloud":
+def _build_memory_store(settings: Settings, embedder: Embedder) -> Mem0Store | Mem0Cloud:
     """Build the client for Mem0 Cloud if it has an API key, or else Mem0 on our own Postgres."""
     from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
     from memory.retrieval.mem0_store import Mem0Store
@@ -195,7 +195,7 @@ def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | 
     return Mem0Cloud(api_key, settings.mem0, settings.clock, cooldown_s)
 
 
-async def _connect_graph(settings: Settings, embedder: Embedder) -> "GraphitiGraph":
+async def _connect_graph(settings: Settings, embedder: Embedder) -> GraphitiGraph:
     """Open the configured graph database, or else start the embedded FalkorDB, which is restarted if it dies."""
     from graph.graphiti_graph import open_graph
 

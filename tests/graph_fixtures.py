@@ -65,7 +65,7 @@ def neo4j_login(neo4j_folder: Path) -> Iterator[Neo4jLogin]:
 
 
 @pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=[NEEDS_NEO4J, pytest.mark.slow])])
-async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]":
+async def graph(request: pytest.FixtureRequest) -> AsyncIterator[GraphitiGraph]:
     """A fact graph whose GROUPS are empty."""
     from graph.graphiti_graph import GraphitiGraph
 

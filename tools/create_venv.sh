@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Creates .venv with Python 3.12 and the locked version of uv, unless it has both. Run it from the repository's root.
-# A machine without Python 3.12 gets one in .python, through uv or else from conda-forge. That needs no root.
+# Creates .venv with Python 3.14 and the locked version of uv, unless it has both. Run it from the repository's root.
+# A machine without Python 3.14 gets one in .python, through uv or else from conda-forge. That needs no root.
 set -euo pipefail
 bootstrap=$(mktemp -d)
 trap 'rm -rf "$bootstrap"' EXIT
@@ -8,9 +8,9 @@ trap 'rm -rf "$bootstrap"' EXIT
 # Prints a package's pin and hashes from the lock file.
 locked() { sed -n "/^$1==/,/# via/p" requirements.lock; }
 
-# Prints the path of a Python 3.12 that can create environments, or fails.
+# Prints the path of a Python 3.14 that can create environments, or fails.
 find_python() {
-  for python in .python/bin/python3.12 .python/cpython*/bin/python3.12 python3.12; do
+  for python in .python/bin/python3.14 .python/cpython*/bin/python3.14 python3.14; do
     "$python" -c 'import ensurepip, sys; print(sys.executable)' 2>/dev/null && return
   done
   return 1
@@ -33,27 +33,27 @@ borrow() {
 
 install_with_uv() {
   command -v uv >/dev/null || borrow uv || return
-  echo "Downloading Python 3.12 with uv"
+  echo "Downloading Python 3.14 with uv"
   PATH=$PATH:$bootstrap/packages/bin UV_SYSTEM_CERTS=true UV_PYTHON_INSTALL_BIN=0 \
-    uv python install --quiet --install-dir .python 3.12 && touch .python/complete
+    uv python install --quiet --install-dir .python 3.14 && touch .python/complete
 }
 
 install_from_conda_forge() {
   borrow py-rattler || return
-  echo "Downloading Python 3.12 from conda-forge instead"
+  echo "Downloading Python 3.14 from conda-forge instead"
   other_python "$PWD/tools/install_python.py" "$PWD/.python"
 }
 
 install_python() {
   install_with_uv || install_from_conda_forge || true
   [ ! -e .python/complete ] || return 0
-  echo "Python 3.12 is missing, and could not be downloaded. That needs a network, and uv or Python 3.10+ with pip." >&2
-  echo "On Debian or Ubuntu: apt-get install python3-venv. On a Mac: brew install python@3.12." >&2
+  echo "Python 3.14 is missing, and could not be downloaded. That needs a network, and uv or Python 3.10+ with pip." >&2
+  echo "On Debian or Ubuntu: apt-get install python3-venv. On a Mac: brew install python@3.14." >&2
   exit 1
 }
 
-if ! .venv/bin/pip --version 2>/dev/null | grep -q '(python 3.12)'; then
-  [ ! -d .venv ] || echo "Replacing .venv, which has no working Python 3.12 with pip"
+if ! .venv/bin/pip --version 2>/dev/null | grep -q '(python 3.14)'; then
+  [ ! -d .venv ] || echo "Replacing .venv, which has no working Python 3.14 with pip"
   rm -rf .venv
   [ -e .python/complete ] || rm -rf .python  # An interrupted download starts again.
   find_python >/dev/null || install_python

@@ -25,12 +25,12 @@ du -h ./*.whl
 
 echo "Installing them"
 for environment in server client; do "$uv" venv --quiet --python "$repository/.venv/bin/python" "$environment"; done
-"$uv" pip install --quiet --python server "$(echo ./parley-*.whl)[embedded]"
+"$uv" pip install --quiet --python server ./parley-*.whl
 "$uv" pip install --quiet --python client ./parley_client-*.whl
 (cd "$repository" && find actors graph ingestion memory negotiation offline parley scenarios serving -type f \
   ! -name '*.pyc' ! -name '.*') |
   while read -r file; do
-    [ -f "server/lib/python3.12/site-packages/$file" ] || { echo "Missing from the wheel: $file" >&2; exit 1; }
+    [ -f "server/lib/python3.14/site-packages/$file" ] || { echo "Missing from the wheel: $file" >&2; exit 1; }
   done
 
 server/bin/python -c 'import ray.serve'

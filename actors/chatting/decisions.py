@@ -43,7 +43,7 @@ class FoundDecision:
     project: str = ""
 
     @classmethod
-    def build_all(cls, decisions: Sequence[Decision], plan: ProjectPlan, today: ProjectPlan) -> list["FoundDecision"]:
+    def build_all(cls, decisions: Sequence[Decision], plan: ProjectPlan, today: ProjectPlan) -> list[FoundDecision]:
         """Describe some decisions of a `plan`, which is that of `today` or of an earlier time."""
         wordings: defaultdict[str, list[str]] = defaultdict(list)
         for decision in plan.decisions:

@@ -49,13 +49,13 @@ class ChatPassage:
 class ToolRunner(Protocol):
     """What a generator may do with tools. They only read, or prepare what the owner may send."""
 
-    async def list_targets(self, request: "AnswerRequest") -> Sequence[ToolTarget]:
+    async def list_targets(self, request: AnswerRequest) -> Sequence[ToolTarget]:
         """Describe the projects and rooms that the sender's tools can name."""
 
-    async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
+    async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
 
-    async def answer(self, tool: Tool, request: "AnswerRequest") -> Answer:
+    async def answer(self, tool: Tool, request: AnswerRequest) -> Answer:
         """Run a tool, and report its result in words that code writes."""
 
 
@@ -99,7 +99,7 @@ class AnswerRequest:
     samples: Sequence[str] = ()
     command_text: str = ""
     recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
-    record: Callable[[], Awaitable["AnswerRequest"]] | None = None
+    record: Callable[[], Awaitable[AnswerRequest]] | None = None
     can_undo: bool = False
     tools: ToolRunner | None = None
     targets: Sequence[ToolTarget] = ()
@@ -134,7 +134,7 @@ class AnswerRequest:
         """The reply to a guest when there is no answer. It does not reveal whether a private one exists."""
         return f"{name_or_default(self.profile.name, self.profile.person)} has not shared that."
 
-    def decline(self, *, is_foreign: bool) -> "Reply":
+    def decline(self, *, is_foreign: bool) -> Reply:
         """Return the whole reply of a twin with an LLM that has no answer for a guest, or may not give it."""
         return Reply(kind="unknown", receipts=(Receipt(kind="result", text=self.not_shared),), is_foreign=is_foreign)
 

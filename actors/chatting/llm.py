@@ -161,7 +161,7 @@ class LlmAnswerGenerator:
 
     async def _stream(
         self, request: AnswerRequest, items: Sequence[EvidenceItem], messages: Sequence[ChatMessage], sink: TextSink
-    ) -> "_CheckedOutput":
+    ) -> _CheckedOutput:
         """Stream one checked answer of the LLM, and ask once for a repair if it is invalid. Raises LlmUnusable.
 
         If part of the invalid answer has been streamed, the repair is not: the final answer replaces that part.
@@ -175,7 +175,7 @@ class LlmAnswerGenerator:
         return output
 
 
-def _present_command(output: "_CheckedOutput", command: Command, request: AnswerRequest) -> Reply:
+def _present_command(output: _CheckedOutput, command: Command, request: AnswerRequest) -> Reply:
     """Build the reply to a command, with the LLM's words if the command is about a task, or if they ask something.
 
     Other words could claim that a secret is safe before it is, or repeat what is to be forgotten.
@@ -186,7 +186,7 @@ def _present_command(output: "_CheckedOutput", command: Command, request: Answer
     return Reply(kind="command", command=command, is_foreign="translate" in output.tags)
 
 
-def _present_results(introduction: "_CheckedOutput", results: Sequence[ToolResult]) -> Reply:
+def _present_results(introduction: _CheckedOutput, results: Sequence[ToolResult]) -> Reply:
     """Build a reply with advice or a question for the team. Those are receipts, because code has worded them."""
     found = join_results("profile", results)
     return Reply(

@@ -176,5 +176,5 @@ async def load_name(people: PeopleLookup, uid: str) -> str:
     """Return a person's name, or their ID if it is not known."""
     try:
         return name_or_default((await people.get_person(uid)).name, uid)
-    except (RequestError, SyncError):  # they have left, or the registry is unavailable
+    except RequestError, SyncError:  # they have left, or the registry is unavailable
         return uid

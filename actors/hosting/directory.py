@@ -63,7 +63,7 @@ class Directory:
         self._batches: dict[tuple[str, str], BatchClient] = {}  # by host and method
         self._notices: set[asyncio.Task[None]] = set()
 
-    def twin(self, person: str) -> "TwinHandle":
+    def twin(self, person: str) -> TwinHandle:
         """Return a handle to a person's twin, without activating it."""
         return TwinHandle(person, self)
 

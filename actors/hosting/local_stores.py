@@ -38,7 +38,7 @@ class LocalStores:
             with log_unexpected_errors(name), low_priority(invocation.method in _PROJECTIONS):
                 stores = await self._stores()
                 return await invocation.run(stores[store])
-        except (ServerError, RequestError):
+        except ServerError, RequestError:
             raise
         except Exception as error:  # Only the type: the message may quote personal data.
             raise RetrievalError(f"{name} failed: {type(error).__name__}") from error

@@ -40,7 +40,7 @@ class Invocation:
     id: UUID = field(default_factory=uuid4, compare=False)
 
     @staticmethod
-    def of[T, **P, R](method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> "Invocation":
+    def of[T, **P, R](method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> Invocation:
         """Describe a call without making it."""
         return Invocation(method.__name__, args, kwargs)
 

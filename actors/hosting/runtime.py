@@ -194,7 +194,7 @@ def log_unexpected_errors(method: str) -> Generator[None]:
     """Log and re-raise unexpected exceptions in an actor's `method`. Its caller only learns their type."""
     try:
         yield
-    except (ServerError, RequestError):
+    except ServerError, RequestError:
         raise
     except Exception:
         log.exception("Unexpected error in an actor", extra={"method": method})
@@ -262,7 +262,7 @@ class LocalActor[T]:
         try:
             future = self._submit(Invocation.of(method, *args, **kwargs))
             return await asyncio.shield(asyncio.wrap_future(future))
-        except (ServerError, RequestError):
+        except ServerError, RequestError:
             raise
         except Exception as error:
             raise ActorFailed(f"{method.__name__} failed: {type(error).__name__}") from error

@@ -52,7 +52,7 @@ class ComparisonRequest:
     members: Sequence[MemberBrief]
     plan: Mapping[str, str] = field(default_factory=dict[str, str])
 
-    def without_passages(self) -> "ComparisonRequest":
+    def without_passages(self) -> ComparisonRequest:
         """Return the request without the members' posts, for a provider that refuses one."""
         return replace(self, members=[member.replace(posts=()) for member in self.members])
 

@@ -26,7 +26,7 @@ class PaidUsage(NamedTuple):
     input_tokens: int = 0
     output_tokens: int = 0
 
-    def add(self, other: "PaidUsage") -> "PaidUsage":
+    def add(self, other: PaidUsage) -> PaidUsage:
         """Return the sum of both."""
         return PaidUsage(*map(sum, zip(self, other, strict=True)))
 

@@ -141,7 +141,7 @@ class Connectors:
         connector, config = await asyncio.to_thread(self.open, kind, values)
         try:
             return await asyncio.wait_for(use(connector, config), self.kinds[kind].timeout_s)
-        except (RejectedInputError, IngestionError):
+        except RejectedInputError, IngestionError:
             raise
         except (Exception, SystemExit) as error:  # noqa: BLE001
             raise retryable_error(f"The source could not be read ({type(error).__name__})") from None

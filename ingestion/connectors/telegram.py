@@ -148,7 +148,7 @@ class TelegramConnector(Connector[TelegramConfig, TelegramSettings]):
         """
         try:
             session = StringSession(config.session.get_secret_value())
-        except (ValueError, struct.error):
+        except ValueError, struct.error:
             session = None
         if session is None or session.auth_key is None:
             raise RejectedInputError(
@@ -300,17 +300,17 @@ async def _translate_errors(chat: str) -> AsyncGenerator[None]:
     """
     try:
         yield
-    except (RejectedInputError, IngestionError):
+    except RejectedInputError, IngestionError:
         raise
     except errors.FloodError as error:
         raise retryable_error("Telegram rate limit reached", float(getattr(error, "seconds", 60))) from None
-    except (errors.UsernameNotOccupiedError, errors.UsernameInvalidError):
+    except errors.UsernameNotOccupiedError, errors.UsernameInvalidError:
         raise RejectedInputError("not_found", f"Telegram has no chat {chat!r}.", "Check the spelling.") from None
-    except (errors.ApiIdInvalidError, errors.ApiIdPublishedFloodError):
+    except errors.ApiIdInvalidError, errors.ApiIdPublishedFloodError:
         raise RejectedInputError(
             "not_configured", "Telegram rejected this server's API ID.", "Check PARLEY_CONNECTORS__TELEGRAM__API_ID."
         ) from None
-    except (errors.UnauthorizedError, errors.AuthKeyError, AuthKeyNotFound):
+    except errors.UnauthorizedError, errors.AuthKeyError, AuthKeyNotFound:
         raise access_error(
             "Telegram no longer accepts the session it was given.", "Connect the account again."
         ) from None

@@ -71,7 +71,7 @@ class StoredText:
         upload = upload.replace(project=None) if self.is_calendar_note else upload
         return build_preference_event(upload, statement, statement.span, place, self.revision)
 
-    def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
+    def select_own(self, index: StatementIndex) -> dict[str, Statement]:
         """Return the statements, by ID, whose quote begins in this text and has not been blanked as forgotten."""
         data = self.source.own_text.encode()
         start = self.start + self.source.own_bytes[0]

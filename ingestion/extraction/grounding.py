@@ -83,7 +83,7 @@ class ByteRange(NamedTuple):
     end: int
 
 
-def overlap(first: "ExtractedStatement | ByteRange", other: "ExtractedStatement | ByteRange") -> bool:
+def overlap(first: ExtractedStatement | ByteRange, other: ExtractedStatement | ByteRange) -> bool:
     """Return whether two quotes share any bytes of the same text."""
     return first.source == other.source and first.start < other.end and other.start < first.end
 
@@ -223,7 +223,7 @@ class GroundedBatch:
                 self.doubts[text.index] = [name for name in names[number] if name.strip() and name in text.text]
                 self.cautions.add("unclear_author")
 
-    def keep_omitted(self, earlier: "GroundedBatch") -> None:
+    def keep_omitted(self, earlier: GroundedBatch) -> None:
         """Take over what this repair has left out of an `earlier` answer: valid statements, and unread sentences."""
         known = {(found.source, found.statement.key) for found in earlier.statements}
         added = [found for found in self.statements if (found.source, found.statement.key) not in known]

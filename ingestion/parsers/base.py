@@ -391,7 +391,7 @@ class Parser(ABC):
         """
         return ()
 
-    def find_unwanted(self, members: Mapping[str, "Parser | None"]) -> dict[str, str]:
+    def find_unwanted(self, members: Mapping[str, Parser | None]) -> dict[str, str]:
         """Return the paths to leave out of a zip, each with a reason for the uploader. It is asked about every zip.
 
         For example, `{"chat/messages.html": "the same chat is included as JSON"}`.

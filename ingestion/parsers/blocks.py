@@ -40,7 +40,7 @@ class Block(Value):
     line: int
     level: int = 0
 
-    def as_heading(self, level: int) -> "Block":
+    def as_heading(self, level: int) -> Block:
         """Return a heading of this depth over the same characters."""
         return Block(kind=BlockKind.HEADING, start=self.start, end=self.end, line=self.line, level=level)
 

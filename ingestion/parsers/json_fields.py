@@ -43,7 +43,7 @@ def try_parse_json(text: str | bytes) -> object:
     """Parse JSON, returning None if it is invalid or nested too deeply."""
     try:
         return json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

@@ -322,7 +322,7 @@ def _read_records(name: str, data: bytes) -> list[Fields]:
     if get_suffix(name) == ".xml":
         try:
             rows = ElementTree.fromstring(data)
-        except (ElementTree.ParseError, ValueError, LookupError):
+        except ElementTree.ParseError, ValueError, LookupError:
             return []
         return [{normalize_field(cell.tag): (cell.text or "").strip() for cell in row} for row in rows]
 

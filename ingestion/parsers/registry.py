@@ -123,7 +123,7 @@ def _reject_on_error(name: str) -> Generator[None]:
     """
     try:
         yield
-    except (RejectedInputError, ServerError, OSError):
+    except RejectedInputError, ServerError, OSError:
         raise
     except MemoryError as cause:
         raise RejectedInputError(

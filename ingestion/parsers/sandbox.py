@@ -35,7 +35,7 @@ class ResourceLimits(NamedTuple):
     memory: int = 1024 * _MIB
 
     @classmethod
-    def for_size(cls, size: int) -> "ResourceLimits":
+    def for_size(cls, size: int) -> ResourceLimits:
         """Allow 20 CPU seconds plus 15 per MiB of `size` bytes, with wall time for a busy machine."""
         cpu = 20 + 15 * size // _MIB
         return cls(cpu_s=cpu, wall_s=30 + 5.0 * cpu)
@@ -78,7 +78,7 @@ def run_sandboxed(
     return _decode_response(name, output.removeprefix(_READY), child.returncode)
 
 
-def _start_child(arguments: list[str]) -> "subprocess.Popen[bytes]":
+def _start_child(arguments: list[str]) -> subprocess.Popen[bytes]:
     """Start an isolated interpreter with neither the server's environment nor stderr.
 
     Raises a retryable `IngestionError` if it cannot be started.

@@ -345,7 +345,7 @@ def _decode_values(text: str) -> tuple[list[object], int]:
             return values, position
         try:
             value, position = _DECODE(text, position)
-        except (ValueError, RecursionError):  # Incomplete or invalid; the caller decides which.
+        except ValueError, RecursionError:  # Incomplete or invalid; the caller decides which.
             return values, position
         values.append(value)
 

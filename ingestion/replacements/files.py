@@ -47,7 +47,7 @@ class ImportedFile:
         chunks = select(self.events.values(), ChunkImported)
         return join_chunks(chunks).decode() if chunks else ""
 
-    def came_after(self, other: "ImportedFile") -> bool:
+    def came_after(self, other: ImportedFile) -> bool:
         """Return whether it was imported later than another file."""
         return self.document.version > other.document.version
 
@@ -56,7 +56,7 @@ class ImportedFile:
         """The fingerprints of the sentences in its text."""
         return {fingerprint_sentence(sentence) for sentence in split_quotable(self.text) if split_words(sentence)}
 
-    def may_replace(self, earlier: "ImportedFile") -> bool:
+    def may_replace(self, earlier: ImportedFile) -> bool:
         """Return whether it is a note that may be a newer version of another one of its name."""
         if not (self.text and earlier.text) or self.calendar or earlier.calendar:
             return False
@@ -67,7 +67,7 @@ class ImportedFile:
             return False
         return self.has_same_source(earlier) or self.arrival.transaction_id != earlier.arrival.transaction_id
 
-    def has_same_source(self, other: "ImportedFile") -> bool:
+    def has_same_source(self, other: ImportedFile) -> bool:
         """Return whether both come from one connection, or from the watched folder."""
         own = self.document.event
         others = other.document.event

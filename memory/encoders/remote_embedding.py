@@ -79,7 +79,7 @@ class OpenAIEmbedder:
         """Embed one batch through the queue. If it is refused, try smaller parts."""
         try:
             rows = await self._queue.call(partial(self._send, texts, timeout_s), estimate_tokens(texts), timeout_s)
-        except (LlmRefusal, LlmTooLarge):
+        except LlmRefusal, LlmTooLarge:
             if len(texts) > 1:
                 return await self._request_in_halves(texts, timeout_s)
             if len(texts[0]) > MIN_SPLIT_LENGTH:

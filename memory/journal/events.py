@@ -412,7 +412,7 @@ class _EventBatch:
     first: dict[_EventKey, NewEvent]
 
     @classmethod
-    def from_events(cls, events: Sequence[NewEvent]) -> "_EventBatch":
+    def from_events(cls, events: Sequence[NewEvent]) -> _EventBatch:
         """Build a batch, validating the first event of each stream and key."""
         first: dict[_EventKey, NewEvent] = {}
         for new in events:

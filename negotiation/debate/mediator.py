@@ -78,7 +78,7 @@ class Briefing:
     must_propose: bool = True
     unchecked: Sequence[str] = ()
 
-    def without_passages(self) -> "Briefing":
+    def without_passages(self) -> Briefing:
         """Return a copy without the project's notes and conversation, to retry a prompt that the LLM has refused."""
         return replace(self, project=self.project.replace(notes=(), conversation=()))
 

@@ -36,7 +36,7 @@ class ListDecision:
     adopted: Sequence[Option] = ()
     decisive: Collection[str] = ()
 
-    def drop_picks(self) -> "ListDecision":
+    def drop_picks(self) -> ListDecision:
         """Return it as a list that adopts nothing and is not left open, because another list has settled the matter."""
         return ListDecision(self.result.replace(outcome="decided", picked=(), tied=(), note=""))
 

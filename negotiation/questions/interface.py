@@ -105,7 +105,7 @@ class ParsedQuestion(Value):
         """The options of all its lists, in order."""
         return [option for listed in self.lists for option in listed.options]
 
-    def move_days(self, zone: ZoneInfo) -> "ParsedQuestion":
+    def move_days(self, zone: ZoneInfo) -> ParsedQuestion:
         """Return it for a room in another `zone`. An hour stays the same moment, and a mere day the same date."""
 
         def move(meeting: Meeting) -> Meeting:

@@ -366,7 +366,7 @@ class RoomHistory:
         new = (stored.event.submission for stored in self.submissions[self._count_submissions(self.current) :])
         return [submission for submission in new if submission.kind != "comment"]
 
-    def preview_result(self, event: ResultReached, at: datetime) -> "RoomHistory":
+    def preview_result(self, event: ResultReached, at: datetime) -> RoomHistory:
         """Return the room as it will be once its current round has this result. It is only for reading."""
         assert self.last is not None
         stored = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
@@ -378,7 +378,7 @@ class RoomHistory:
         _advance_status(later, stored)
         return later
 
-    def hide_words_as_in(self, later: "RoomHistory") -> None:
+    def hide_words_as_in(self, later: RoomHistory) -> None:
         """Hide, in this earlier state of a room, the words that have been hidden or replaced by a `later` one."""
         self._lost_later = later.list_lost_options()
         for then, now in zip(self.conversation.contributions, later.conversation.contributions, strict=False):

@@ -165,7 +165,7 @@ class Clause:
         words = [token.word for token in self.core]
         return _VERBS.isdisjoint(words[:1]) and not _VERBS.isdisjoint(words[1:])
 
-    def list_cuts(self) -> list[tuple["Clause", "Clause"]]:
+    def list_cuts(self) -> list[tuple[Clause, Clause]]:
         """List the ways to cut it in two at a comma, a dash, a bracket or "and", from left to right."""
         cuts = []
         for index, token in enumerate(self.tokens):

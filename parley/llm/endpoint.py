@@ -94,7 +94,7 @@ class LlmEndpoint:
         """Send a request that any working endpoint answers. Raises `LlmUnavailable`."""
         await self._queue.probe(self._patience_s)
 
-    async def connect(self) -> "ProviderClient":
+    async def connect(self) -> ProviderClient:
         """Return the provider's client. Raises `LlmUnavailable` if the settings cannot work."""
         async with self._connecting:
             self._client = self._client or await asyncio.to_thread(self._build_client)
@@ -117,7 +117,7 @@ class LlmEndpoint:
         if self._client:
             await self._client.close()
 
-    def _build_client(self) -> "ProviderClient":
+    def _build_client(self) -> ProviderClient:
         """Import and construct the provider's client, which is slow enough to need a thread."""
         from parley.llm.provider import ProviderClient
 
@@ -129,7 +129,7 @@ class LlmEndpoint:
             async with meter.count() if meter else nullcontext():
                 await self.probe()
 
-    async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> "Exchange":
+    async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> Exchange:
         """Queue a request, and send it with retries when its turn comes. With `on_text`, it is streamed there."""
         tokens = estimate_tokens(message.content for message in messages) + _USUAL_OUTPUT_TOKENS
         throttled_at = math.inf
@@ -137,7 +137,7 @@ class LlmEndpoint:
         if current_cause().priority is Priority.INTERACTIVE:
             patience_s = min(patience_s, self._settings.model.timeout_s)
 
-        async def attempt(permit: Permit) -> "Exchange":
+        async def attempt(permit: Permit) -> Exchange:
             """Send the request once. After long throttling, suspect its size if it is larger than any accepted."""
             nonlocal throttled_at
             try:
@@ -154,7 +154,7 @@ class LlmEndpoint:
         self._largest_accepted = max(self._largest_accepted, tokens)
         return exchange
 
-    async def _send(self, permit: Permit, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
+    async def _send(self, permit: Permit, messages: Sequence[ChatMessage], on_text: _TextSink) -> Exchange:
         """Send one request within its timeout, and note the provider's rate limits on the permit."""
         client = await self.connect()
         from parley.llm.provider import Exchange  # `connect` has imported it without blocking the event loop.

@@ -28,7 +28,7 @@ _DECISION = {
 _IMPORT = {"extract": Cost(tokens_read=5_400_000, tokens_written=1_050_000)}
 
 
-def price_request(model: ModelChoice, usage: "Usage | RequestUsage") -> float | None:
+def price_request(model: ModelChoice, usage: Usage | RequestUsage) -> float | None:
     """Return one request's price in US dollars, or None if the table lacks the model at this provider or address."""
     from genai_prices import calc_price  # slow
 
@@ -36,7 +36,7 @@ def price_request(model: ModelChoice, usage: "Usage | RequestUsage") -> float | 
         if model.provider:
             return float(calc_price(usage, model.name, provider_id=model.provider).total_price)
         return float(calc_price(usage, model.name, provider_api_url=model.account.base_url).total_price)
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return None
 
 

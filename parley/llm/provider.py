@@ -210,7 +210,7 @@ class ProviderClient:
         is_free = False
         try:
             yield
-        except (exceptions.ModelHTTPError, exceptions.ModelConnectionError):
+        except exceptions.ModelHTTPError, exceptions.ModelConnectionError:
             is_free = not exchange.text
             raise
         finally:

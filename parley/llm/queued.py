@@ -85,7 +85,7 @@ class RequestQueue:
                 async with self.limiter.admit(place, tokens, deadline, crowd) as permit:
                     permit.may_time_out = place.priority is Priority.BACKGROUND and not RETRIES_TIMEOUTS.get()
                     return await send(permit)
-            except (LlmUnavailable, LlmRefusal, LlmTooLarge):
+            except LlmUnavailable, LlmRefusal, LlmTooLarge:
                 raise
             except LlmThrottled:  # The limiter now holds all calls back. This one keeps its turn.
                 place = place._replace(payer=None)

@@ -159,7 +159,7 @@ class Booking(Value):
     tasks: dict[str, Task] = Field(default_factory=dict)
     costs: dict[str, tuple[Expense, ...]] = Field(default_factory=dict)
 
-    def release(self) -> "Booking":
+    def release(self) -> Booking:
         """Return it without the person's time and money."""
         return self.replace(slots=(), tasks={}, costs={})
 

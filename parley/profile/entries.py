@@ -206,7 +206,7 @@ class Statement(Value):
         is_changeable = self.value.is_hard and self.value.disclosure in ("time", "work", "money")
         return is_changeable and self.status == "suggested" and now - self.stated_at > MAX_UNCONFIRMED_AGE
 
-    def revise(self, corrected: "Statement") -> "Statement":
+    def revise(self, corrected: Statement) -> Statement:
         """Return `corrected`, marked `was_ended` if it has an end although this statement was made without one."""
         was_lasting = self.valid_until is None or self.was_ended
         return corrected.replace(was_ended=was_lasting and corrected.valid_until is not None)
@@ -238,7 +238,7 @@ class Statement(Value):
         quote = self.scope.qualify(self.quote)
         return f"{self.value.describe()}. {quote}" if self.origin == "llm" else quote
 
-    def softens(self, other: "Statement") -> bool:
+    def softens(self, other: Statement) -> bool:
         """Whether it is a soft limit and the other a hard one, which it replaces only if the person agrees."""
         return self.value.is_soft_limit and other.value.is_hard
 
@@ -292,7 +292,7 @@ class Statement(Value):
             return hidden.replace(wording=hidden.wording or self.free_text)
         return hidden
 
-    def inherit_privacy(self, sources: Iterable["Statement"]) -> Self:
+    def inherit_privacy(self, sources: Iterable[Statement]) -> Self:
         """Return a copy that is at least as private as each of the statements that it could give away."""
         result = self
         for source in sources:
@@ -354,7 +354,7 @@ class ProfileEntry(Statement):
         """Whether the entry with the ID `other` has this effect on it."""
         return any(link.other == other and link.effect == effect and not link.waits for link in self.links)
 
-    def find_exceptions(self, entries: Mapping[str, "ProfileEntry"]) -> list["ProfileEntry"]:
+    def find_exceptions(self, entries: Mapping[str, ProfileEntry]) -> list[ProfileEntry]:
         """Return those of the `entries`, given by ID, that take its place where and while they apply."""
         ids = [link.other for link in self.links if link.effect == "narrowed" and not link.waits]
         return [entries[id] for id in ids if id in entries]
@@ -392,7 +392,7 @@ class Profile(Value):
     unread_sources: tuple[UnreadSource, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 
-    def without_passages(self) -> "Profile":
+    def without_passages(self) -> Profile:
         """Return the profile without the text that no LLM has read: the titles of appointments and tasks."""
         busy = [known.replace(busy=known.busy.replace(title="")) for known in self.busy]
         return self.replace(busy=tuple(busy), deadlines=())

@@ -85,7 +85,7 @@ class SourceText(Value):
     ahead_of_history: bool = False
     file: int = 0
 
-    def mark_imported(self, now: datetime) -> "SourceText":
+    def mark_imported(self, now: datetime) -> SourceText:
         """Return it as a text from a file that is read `now`."""
         return self.replace(
             is_imported=True, may_be_set_aside=True, is_recent=now - self.written_at < timedelta(days=1)

@@ -38,7 +38,7 @@ class Scope(Value):
             found.update(f"for:{stem}" for stem in collect_stems(self.occasion) or [self.occasion.casefold()])
         return frozenset(found)
 
-    def covers(self, other: "Scope") -> bool:
+    def covers(self, other: Scope) -> bool:
         """Whether it applies wherever the other does."""
         return self.conditions <= other.conditions
 

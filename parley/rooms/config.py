@@ -238,7 +238,7 @@ class RoomConfig(RoomTerms):
         """Whether word patterns have read the question, and judge its options."""
         return self.model is None
 
-    def apply_review(self, lists: tuple[OptionList, ...]) -> "RoomConfig":
+    def apply_review(self, lists: tuple[OptionList, ...]) -> RoomConfig:
         """Return a copy with the organiser's corrected `lists` (none to confirm) and no `unused` parts."""
         question = self.question.with_lists(lists or self.question.lists)
         if question.list_labels() != self.question.list_labels():

@@ -112,7 +112,7 @@ class Question(Value):
         """Return its text and, if it has a `sentence`, what the others would be told."""
         return f"{self.text} The others would be told: “{self.sentence}”" if self.sentence else self.text
 
-    def place_in(self, room: str, title: str) -> "Question":
+    def place_in(self, room: str, title: str) -> Question:
         """Return a copy for the person's inbox, with the room's ID and title, and its own ID as `<room>:<id>`."""
         return self.replace(id=f"{room}:{self.id}", room=room, title=title)
 

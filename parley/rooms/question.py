@@ -100,7 +100,7 @@ class RoomQuestion(Value):
         budgets = (budget.quote for budget in self.project_context.budgets)
         return tuple(filter(None, (self.description, *budgets)))
 
-    def with_lists(self, lists: Sequence[OptionList], *, involves_time: bool = False) -> "RoomQuestion":
+    def with_lists(self, lists: Sequence[OptionList], *, involves_time: bool = False) -> RoomQuestion:
         """Return a copy with these lists, and with a period that includes their days, up to a year.
 
         If there are no days, it has the default period if it `involves_time`, as a list of times does.
@@ -121,11 +121,11 @@ class RoomQuestion(Value):
             return question
         return question.replace(period=Period(start=min(days), end=min(max(days), min(days) + SERIES_HORIZON)))
 
-    def with_context(self, context: ProjectContext) -> "RoomQuestion":
+    def with_context(self, context: ProjectContext) -> RoomQuestion:
         """Return a copy with another project context."""
         return self.replace(project_context=context)
 
-    def with_ends(self, ends: Iterable[str]) -> "RoomQuestion":
+    def with_ends(self, ends: Iterable[str]) -> RoomQuestion:
         """Return a copy that ends the lines of the plan with these IDs. Twins count nothing that those have booked."""
         return self.with_context(self.project_context.replace(ends=sorted(set(ends))))
 

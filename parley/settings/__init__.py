@@ -285,6 +285,8 @@ def configure_vendors() -> None:
         os.environ[name] = value
     os.environ.setdefault("RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH", "serving.http.gate.build_proxy_middleware")
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # our matrices are small: more threads only spin
+    if len(os.environ.get("HF_HUB_ETAG_TIMEOUT", "")) > 6:  # Mirrors advise decades, which overflow in httpx2 2.19.
+        os.environ["HF_HUB_ETAG_TIMEOUT"] = "86400"
     # Mem0 makes this folder when it is imported. A server calls `set_mem0_folder` first.
     os.environ.setdefault("MEM0_DIR", str(Path.home() / ".cache/parley/mem0"))
 

@@ -64,7 +64,7 @@ class LivenessMonitor:
         finally:
             _abandon(task)
 
-    def _ensure_ping(self) -> "asyncio.Task[None]":
+    def _ensure_ping(self) -> asyncio.Task[None]:
         """Return the ping in flight, or start one. All waiting calls share it."""
         if self._ping_task is None or self._ping_task.done():
             self._ping_task = asyncio.create_task(self._send_ping())
@@ -136,7 +136,7 @@ class AsyncLazy[T]:
             return self.value
 
 
-async def _wait_for_any(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
+async def _wait_for_any(within_s: float, *tasks: asyncio.Task[Any]) -> bool:
     """Return whether any task finishes in time.
 
     Time is counted in small steps, so that a stall of our own event loop is not blamed on the peer.
@@ -148,13 +148,13 @@ async def _wait_for_any(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
     return False
 
 
-def _abandon(task: "asyncio.Task[Any]") -> None:
+def _abandon(task: asyncio.Task[Any]) -> None:
     """Cancel a task and ignore its outcome."""
     task.cancel()
     task.add_done_callback(_consume_exception)
 
 
-def _consume_exception(task: "asyncio.Task[Any]") -> None:
+def _consume_exception(task: asyncio.Task[Any]) -> None:
     """Keep asyncio from logging an exception that was never retrieved."""
     if not task.cancelled():
         task.exception()

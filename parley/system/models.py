@@ -112,7 +112,7 @@ def fetch_spacy_model() -> str | Path:
     return folder / "site-packages" / _SPACY_MODEL / f"{_SPACY_MODEL}-{_SPACY_MODEL_VERSION}"
 
 
-def open_onnx_session(path: Path) -> "InferenceSession":
+def open_onnx_session(path: Path) -> InferenceSession:
     """Load an ONNX model for the CPU. Each run uses one thread; run several at once to use more cores.
 
     Raises:

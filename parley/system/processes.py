@@ -63,7 +63,7 @@ class ProcessId:
         try:
             pid, started = pid_file.read_text().partition("\n")[0].split()
             return cls(int(pid), int(started))
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             return None
 
     def write(self, pid_file: Path, note: str = "") -> None:

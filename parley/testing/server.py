@@ -1,4 +1,4 @@
-"""Run a real server for a test, with its embedded databases in a folder of its own. This needs the `embedded` extra.
+"""Run a real server for a test, with its embedded databases in a folder of its own.
 
     from parley.client import Client
 

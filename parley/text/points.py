@@ -29,7 +29,7 @@ class Point(NamedTuple):
         ]
         return self.heading + ("; " if self.columns else " · ").join(cells)
 
-    def drop_columns(self, *, is_task: bool) -> "Point":
+    def drop_columns(self, *, is_task: bool) -> Point:
         """Return a row without its columns if it is a label and a sentence, or who does which task by when."""
         if len(self.cells) == 2 and self.cells[1].endswith("."):
             label, sentence = self.cells

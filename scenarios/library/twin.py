@@ -262,7 +262,7 @@ class Twin:
         change = DisclosureChange(project=PROJECT.id, mode="settle_for_me" if allowed else "speak_for_me")
         run_blocking(self.core.twin.editor.change_disclosure(change, new_transaction()))
 
-    def as_agent(self, name: str | None = None, *, description: str | None = None) -> "TwinAgent":
+    def as_agent(self, name: str | None = None, *, description: str | None = None) -> TwinAgent:
         """Return a new AutoGen agent that speaks for the person in your own group chat.
 
         It says only what the group may hear, and the twin learns nothing from the chat. So it does not defend a

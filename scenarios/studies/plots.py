@@ -56,7 +56,7 @@ def _format_interval(row: MeanInterval) -> str:
 
 
 @contextmanager
-def open_figure(width: float, height: float) -> Generator["Figure"]:
+def open_figure(width: float, height: float) -> Generator[Figure]:
     """Provide a figure of this size in inches. Draw and export it inside the block, where the shared style applies."""
     from matplotlib import style
     from matplotlib.figure import Figure
@@ -66,7 +66,7 @@ def open_figure(width: float, height: float) -> Generator["Figure"]:
         yield Figure(figsize=(width, height), layout="constrained")
 
 
-def export_svg(figure: "Figure", title: str) -> str:
+def export_svg(figure: Figure, title: str) -> str:
     """Return a figure as an `<svg>` element without a timestamp."""
     output = StringIO()
     figure.savefig(output, format="svg", metadata={"Title": title, "Date": None})

@@ -101,7 +101,7 @@ class Plugin(Value):
         """
         try:
             yield
-        except (PluginError, LlmError):
+        except PluginError, LlmError:
             raise
         except Exception as cause:
             module = self.use.partition(":")[0].rpartition(".")[2]

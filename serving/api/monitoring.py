@@ -166,7 +166,7 @@ async def _probe[T](request: Awaitable[T]) -> T | None:
     try:
         async with asyncio.timeout(_PROBE_TIMEOUT_S):
             return await request
-    except (ServerError, TimeoutError):
+    except ServerError, TimeoutError:
         return None
 
 

@@ -176,7 +176,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
         try:
             async with slots:
                 return (await ask(uid)).replace(name=names[uid])
-        except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
+        except RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge:
             return kind(person=uid, name=names[uid], available=False)
 
     return await asyncio.gather(*map(ask_one, names))

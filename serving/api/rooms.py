@@ -527,7 +527,7 @@ async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> O
         return own
     try:
         described = await asyncio.wait_for(services.twin(person).call(Twin.describe_evidence, own.evidence), _TWIN_S)
-    except (ServerError, TimeoutError):
+    except ServerError, TimeoutError:
         return own
 
     reasons = tuple(dict.fromkeys(filter(None, described)))

@@ -32,16 +32,16 @@ class AccessRule:
     """
 
     description: str
-    allows: "Callable[[Access, Arguments], Awaitable[bool]]"
+    allows: Callable[[Access, Arguments], Awaitable[bool]]
 
-    def __and__(self, other: "AccessRule") -> "AccessRule":
+    def __and__(self, other: AccessRule) -> AccessRule:
         async def both(access: Access, arguments: Arguments) -> bool:
             """Return whether both rules allow the call. The second is checked only if the first does."""
             return await self.allows(access, arguments) and await other.allows(access, arguments)
 
         return AccessRule(f"{self.description}, and {other.description}", both)
 
-    def __or__(self, other: "AccessRule") -> "AccessRule":
+    def __or__(self, other: AccessRule) -> AccessRule:
         async def either(access: Access, arguments: Arguments) -> bool:
             """Return whether either rule allows the call. The second is checked only if the first does not."""
             return await self.allows(access, arguments) or await other.allows(access, arguments)

@@ -44,7 +44,7 @@ class ChatBot:
         """Say a text where an update came from. That may be a group, so it must come from nobody's twin or account."""
         await self.open_screen(update.chat, thread=update.thread).note(update.id, Card([text]))
 
-    async def find_member(self, *, user: str = "", person: str = "") -> "BotMember | None":
+    async def find_member(self, *, user: str = "", person: str = "") -> BotMember | None:
         """Return the service's user, or the person, with this ID if they have a twin in the chat."""
         account = await self.store.find_account(user=user, person=person)
         return BotMember(self, account) if account else None

@@ -285,7 +285,7 @@ async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str
     words = [word.strip(".:;") for word in update.words.lower().replace(",", " ").split()]
     try:
         marks = {numbered[number]: answers[word] for number, word in zip(words[::2], words[1::2], strict=True)}
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         advice = f"Reply to the ballot, with yes, maybe or no after each number from 1 to {len(rows)}: “1 yes, 2 no”."
         return await conversation.confide(member, update, cause=f"Nothing is marked. {advice}")
     return await _vote(member, room, marks, _MARKED)

@@ -80,7 +80,7 @@ def _remove_control_characters(text: str) -> str:
     return "".join(char for char in text if char in "\n\t" or unicodedata.category(char) != "Cc")
 
 
-def read_settings(**overrides: object) -> "Settings":
+def read_settings(**overrides: object) -> Settings:
     """Load the settings, importing Pydantic only now. Raises ServerFailed if the state folder has another format."""
     from memory.stored_format import require_format
     from parley.settings import load_settings
@@ -90,7 +90,7 @@ def read_settings(**overrides: object) -> "Settings":
     return settings
 
 
-def open_client(url: str | None) -> "Client":
+def open_client(url: str | None) -> Client:
     """Create an API client that authenticates with PARLEY_TOKEN, if that is set.
 
     Args:
@@ -111,7 +111,7 @@ def open_client(url: str | None) -> "Client":
     return Client(url, token=token, timeouts=Timeouts(request_s=_TIMEOUT_S))
 
 
-def describe_costs(*costs: "PricedCost | None") -> Iterator[str]:
+def describe_costs(*costs: PricedCost | None) -> Iterator[str]:
     """Yield a line with the total tokens and, if it is known, their price. Yield nothing if no LLM was used."""
     used = [cost for cost in costs if cost and cost.tokens]
     if not used:

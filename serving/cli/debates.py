@@ -95,7 +95,7 @@ def object_to_proposal(
     report(as_json, receipt, f"You have objected. See what follows with `parley show {room_id}`.")
 
 
-def _confirm(client: "Client", room_id: str, person: str, question: str) -> str:
+def _confirm(client: Client, room_id: str, person: str, question: str) -> str:
     """Show a person the proposal, and return its ID if they answer yes. Raises ValueError if there is none."""
     room = wait_for_count(client, room_id, person)
     if room.debate is None:
@@ -126,7 +126,7 @@ def close(room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json
     report(as_json, room, *describe_room(room))
 
 
-def _confirm_closing(client: "Client", room_id: str) -> str | None:
+def _confirm_closing(client: Client, room_id: str) -> str | None:
     """Show what an open debate would adopt, and return its ID, or "" for nothing, if the answer is yes."""
     room = client.get_room_details(room_id)
     if room.debate is None or room.status != "open":

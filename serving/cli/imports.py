@@ -84,7 +84,7 @@ def stop_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> Non
     report(as_json, {"stopped": uploads}, "Your twin keeps what it has read. `parley resume-import` reads the rest.")
 
 
-def _report_import(result: "FileImport", url: str | None, *, as_json: bool) -> None:
+def _report_import(result: FileImport, url: str | None, *, as_json: bool) -> None:
     """Print the result of an import, and exit with its status."""
     output = {
         "files": result.files,

@@ -110,7 +110,7 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
     report(as_json, {"questions": questions, "rooms": rooms, "news": news}, "\n".join(lines) or "Nothing is waiting.")
 
 
-def _list_unanswered(client: "Client", person: str) -> list["models.RoomReport"]:
+def _list_unanswered(client: Client, person: str) -> list[models.RoomReport]:
     """Return the rooms whose proposal a person has yet to answer. They may have read its notification long ago."""
     seats = [listed.room_id for listed in client.list_rooms(person=person) if listed.status == "open"]
     rooms = [client.get_room(room_id, person=person) for room_id in seats]

@@ -15,7 +15,7 @@ type Names = Mapping[str, str]
 _MAX_LISTED = 8
 
 
-def find_person(client: "Client", typed: str) -> str:
+def find_person(client: Client, typed: str) -> str:
     """Return the ID of the person with this name or ID. Raises ValueError unless the caller knows exactly one."""
     me = client.get_me()
     if me.people is not None:
@@ -30,13 +30,13 @@ def find_person(client: "Client", typed: str) -> str:
     return choose_person(typed, known, "You can name yourself and the members of your projects.")
 
 
-def load_own_name(client: "Client") -> dict[str, str]:
+def load_own_name(client: Client) -> dict[str, str]:
     """Return the signed-in person's name by their ID. It is empty for any other caller."""
     me = client.get_me()
     return {me.person: client.get_person(me.person).name} if me.person and me.registered else {}
 
 
-def find_project(client: "Client", typed: str) -> str:
+def find_project(client: Client, typed: str) -> str:
     """Return the ID of the project with this title or ID. Raises ValueError unless the caller has exactly one."""
     projects = client.get_me().projects
     if typed in projects:

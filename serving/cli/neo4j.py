@@ -62,7 +62,7 @@ def empty(folder: Folder = _FOLDER, as_json: Json = False) -> None:
     report(as_json, {"emptied": folder}, "Neo4j is empty. Fill it again with `parley rebuild`.")
 
 
-def _report_settings(login: "Neo4jLogin", folder: Path, as_json: bool) -> None:
+def _report_settings(login: Neo4jLogin, folder: Path, as_json: bool) -> None:
     """Print the environment variables that connect Parley to this Neo4j."""
     from graph import local_neo4j
 

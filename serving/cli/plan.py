@@ -92,7 +92,7 @@ def call_off_meeting(
     report(as_json, {"called_off": line}, "It is called off, and everybody is told.")
 
 
-def _describe_plan(plan: "models.PlanOut", *, history: bool) -> Iterator[str]:
+def _describe_plan(plan: models.PlanOut, *, history: bool) -> Iterator[str]:
     """Yield the lines to print of a plan."""
     yield f"{plan.title}: the plan"
     if plan.open:
@@ -116,7 +116,7 @@ def _describe_plan(plan: "models.PlanOut", *, history: bool) -> Iterator[str]:
             yield from _describe_decision(decision)
 
 
-def _describe_task(task: "models.PlanTask") -> str:
+def _describe_task(task: models.PlanTask) -> str:
     owner = f"offered to {task.owner_name}" if task.is_offered else task.owner_name or "no owner"
     details = [
         owner,
@@ -128,7 +128,7 @@ def _describe_task(task: "models.PlanTask") -> str:
     return f"  {task.id}  {task.label}: {', '.join(str(detail) for detail in details if detail)}"
 
 
-def _describe_decision(decision: "models.PlanDecision") -> Iterator[str]:
+def _describe_decision(decision: models.PlanDecision) -> Iterator[str]:
     """Yield a decision's title, with its day and room, and its lines. Those that are history say why."""
     firmness = "" if decision.is_firm else ", not firmly"
     room = f", in room {decision.room_id}" if decision.has_room else ""

@@ -20,20 +20,20 @@ Ends = Annotated[list[str] | None, Option(metavar="LINE", help="The ID of a line
 _PROGRESS_INTERVAL_S = 5
 
 
-def show_link(client: "Client", room_id: str) -> None:
+def show_link(client: Client, room_id: str) -> None:
     """Print the address of a room's page to stderr."""
     page = client.get_me().page
     show_aside(f"Room: {page.url}#/rooms/{room_id}\n{page.notice}".strip())
 
 
-def list_heard(client: "Client", room_id: str) -> set[str]:
+def list_heard(client: Client, room_id: str) -> set[str]:
     """Return the IDs of a room's messages so far."""
     return {message.id for message in client.get_room_details(room_id).conversation}
 
 
 def wait_for_count(
-    client: "Client", room_id: str, person: str | None = None, *, heard: set[str] | None = None
-) -> "models.RoomState":
+    client: Client, room_id: str, person: str | None = None, *, heard: set[str] | None = None
+) -> models.RoomState:
     """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr.
 
     Args:
@@ -57,7 +57,7 @@ def wait_for_count(
         raise
 
 
-def _show_new_messages(room: "models.RoomState", heard: set[str]) -> None:
+def _show_new_messages(room: models.RoomState, heard: set[str]) -> None:
     """Print the messages that are not in `heard`, and add them."""
     for message in room.conversation:
         if message.text and message.id not in heard:
@@ -65,13 +65,13 @@ def _show_new_messages(room: "models.RoomState", heard: set[str]) -> None:
             heard.add(message.id)
 
 
-def describe_message(message: "models.PublicMessage") -> str:
+def describe_message(message: models.PublicMessage) -> str:
     """Return who says what, and whom they answer. The indent keeps words from posing as a speaker."""
     speaker = f"{message.label}, to {message.to}" if message.to else message.label
     return f"{speaker}:\n{indent(message.text, '  ')}"
 
 
-def describe_room(room: "models.RoomState") -> Iterator[str]:
+def describe_room(room: models.RoomState) -> Iterator[str]:
     """Yield the lines to print of a room: its record, the reader's own part, and any deadline."""
     if room.debate and room.debate.proposal and (card := room.debate.card):
         count = room.record.count.removeprefix(card.notice).strip()
@@ -91,13 +91,13 @@ def describe_room(room: "models.RoomState") -> Iterator[str]:
         yield f"The room is open until {_format_time(room.progress.closes_at)}."
 
 
-def describe_poll_ends(room: "models.RoomState") -> Iterator[str]:
+def describe_poll_ends(room: models.RoomState) -> Iterator[str]:
     """Yield the lines of the plan that a poll's result ends. People must see them before they vote."""
     if room.poll:
         yield from _write_ended(room.poll.ends_heading, room.poll.ends, "from")
 
 
-def describe_question(question: "Question") -> Iterator[str]:
+def describe_question(question: Question) -> Iterator[str]:
     """Yield a question, and the command for each of its answers."""
     yield f"{question.title}: {question.text}" if question.room else question.text
     if question.sentence:
@@ -110,7 +110,7 @@ def describe_question(question: "Question") -> Iterator[str]:
         yield f"{command} 'YOUR OWN WORDS' [--tell-group]"
 
 
-def _describe_debate(room: "models.RoomState") -> Iterator[str]:
+def _describe_debate(room: models.RoomState) -> Iterator[str]:
     """Yield what stands beside a debate's record: a planner's review, and the reader's own part."""
     debate = room.debate
     if debate is None:
@@ -134,7 +134,7 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
         yield from _invite_position(room)
 
 
-def _invite_position(room: "models.RoomState") -> Iterator[str]:
+def _invite_position(room: models.RoomState) -> Iterator[str]:
     """Yield the commands with which the reader can speak for themselves, if their twin has guessed or is silent."""
     own = room.you.debate
     if room.status != "open" or not own or not (own.guess or own.is_unheard):
@@ -150,7 +150,7 @@ def _invite_position(room: "models.RoomState") -> Iterator[str]:
     yield f"{command} 'YOUR OWN WORDS' [--private]"
 
 
-def _write_ended(title: str, lines: Sequence["models.EndedLine"], relation: str) -> Iterator[str]:
+def _write_ended(title: str, lines: Sequence[models.EndedLine], relation: str) -> Iterator[str]:
     """Yield a section with lines of the plan. `relation` is what each has to do with the room that it names."""
     texts = []
     for line in lines:

@@ -132,7 +132,7 @@ def sign_in(
         print(notice, file=sys.stderr)
 
 
-def _find_account(settings: "Settings", typed: str) -> str:
+def _find_account(settings: Settings, typed: str) -> str:
     """Return an ID as it is, and look up a name in the database, which needs no token. Raises ValueError.
 
     An ID may be meant for somebody new, so it must not give a namesake's account away.
@@ -154,7 +154,7 @@ def _find_account(settings: "Settings", typed: str) -> str:
     return uid
 
 
-def _open_database(settings: "Settings") -> "Postgres":
+def _open_database(settings: Settings) -> Postgres:
     """Return the server's database, as a context manager. Raises ValueError if it is embedded and not running."""
     from memory.postgres import Postgres
     from serving.runtime.embedded_servers import postgres_source

@@ -53,8 +53,8 @@ def add_person(
 
 
 def save_person(
-    client: "Client", typed: str, name: str | None = None, aliases: list[str] | None = None, timezone: str | None = None
-) -> tuple["models.PersonOut", bool]:
+    client: Client, typed: str, name: str | None = None, aliases: list[str] | None = None, timezone: str | None = None
+) -> tuple[models.PersonOut, bool]:
     """Update the person with this whole name or ID, or else create them. Return them, and whether they are new."""
     from parley.client import models
     from parley.identity import derive_uid_stem, is_sample
@@ -116,7 +116,7 @@ def chat(
             report(as_json, response, "\n".join([response.answer, *receipts]).lstrip("\n"))
 
 
-def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":
+def _send_message(client: Client, person: str, text: str, session: str) -> models.ChatOut:
     """Send a chat message and return the twin's stored answer. Meanwhile, a terminal shows the words so far."""
     from parley.client import models
 
@@ -212,7 +212,7 @@ def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
     return [topic for topic in ("food", "place") if topic in words]
 
 
-def _find_group(client: "Client", project: str | None, names: Sequence[str]) -> tuple[str, list[str]]:
+def _find_group(client: Client, project: str | None, names: Sequence[str]) -> tuple[str, list[str]]:
     """Return the IDs of the project in which to ask, and of the people to ask. Raises ValueError for a wrong name."""
     from parley.identity import is_sample
 

@@ -92,17 +92,17 @@ def reopen(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
     report(as_json, room, *describe_room(room))
 
 
-def _require_open(room: "models.RoomState") -> None:
+def _require_open(room: models.RoomState) -> None:
     """Raise ValueError unless a room takes answers."""
     if room.status != "open":
         raise ValueError(f"The room is not open, so it needs no answer. {room.record.headline}")
 
 
-def _list_rows(ballot: "models.OwnBallot") -> list["models.BallotRow"]:
+def _list_rows(ballot: models.OwnBallot) -> list[models.BallotRow]:
     return [row for section in ballot.sections for row in section.rows]
 
 
-def _match_answers(ballot: "models.OwnBallot", given: Mapping["Answer", list[str] | None]) -> dict[str, "Answer"]:
+def _match_answers(ballot: models.OwnBallot, given: Mapping[Answer, list[str] | None]) -> dict[str, Answer]:
     """Return the answers by option ID. Raises ValueError for an unknown or repeated label."""
     ids = {row.option.label.casefold(): row.option.id for row in _list_rows(ballot)}
     answers: dict[str, Answer] = {}
@@ -117,7 +117,7 @@ def _match_answers(ballot: "models.OwnBallot", given: Mapping["Answer", list[str
     return answers
 
 
-def _describe_ballot(ballot: "models.OwnBallot", room: "models.RoomState") -> Iterator[str]:
+def _describe_ballot(ballot: models.OwnBallot, room: models.RoomState) -> Iterator[str]:
     """Yield a line for each option, with a warning where a no would be a veto, and then what the poll ends."""
     caution = "  This may conflict with one of your limits, so a no rules it out."
     if not ballot.secret:

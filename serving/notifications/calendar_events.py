@@ -170,7 +170,7 @@ def render_feed(decisions: Sequence[Decision], person: str) -> bytes:
     return calendar.to_ical()
 
 
-def _build_todo(line: PlanLine, decision: Decision) -> "Todo":
+def _build_todo(line: PlanLine, decision: Decision) -> Todo:
     """Build the VTODO of a task, or of a chore's present turn. Programs disagree on what a rule would mean."""
     from icalendar import STATUS, Todo
 
@@ -196,7 +196,7 @@ def render_icalendar(events: Iterable[FeedEvent]) -> bytes:
     return build_icalendar(events).to_ical()
 
 
-def build_icalendar(events: Iterable[FeedEvent]) -> "Calendar":
+def build_icalendar(events: Iterable[FeedEvent]) -> Calendar:
     """Build a calendar of events."""
     from icalendar import Calendar, Event, vRecur  # a replica starts without it
 

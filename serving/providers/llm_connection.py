@@ -153,7 +153,7 @@ class ActiveLlm:
         """Return the settings with a stored connection applied, or without it if it cannot be decrypted."""
         try:
             data = build_cipher(self._environment, _PURPOSE).decrypt(encrypted)
-        except (InvalidToken, RequestError):
+        except InvalidToken, RequestError:
             log.warning("the LLM connection was encrypted with another key; connect it again in the settings")
             return self._environment
         return LlmConnection.model_validate_json(data).apply(self._environment)

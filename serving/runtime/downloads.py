@@ -1,6 +1,6 @@
 """Downloads the models and programs that a server needs, so that no worker has to."""
 
-from graph.embedded_falkordb import install_missing_libraries
+from graph.embedded_falkordb import install_falkordb
 from parley.errors import DownloadError
 from parley.extras import require_extra
 from parley.settings import Settings
@@ -10,8 +10,7 @@ from parley.system.processes import ServerFailed
 
 def list_required_extras(settings: Settings) -> list[str]:
     """Return the extras without which a server with these settings cannot start."""
-    required = {"embedded": not settings.stores.graph_url, "s3": settings.s3.bucket}
-    return [extra for extra, is_required in required.items() if is_required]
+    return ["s3"] if settings.s3.bucket else []
 
 
 def download_dependencies(settings: Settings) -> None:
@@ -41,4 +40,4 @@ def download_dependencies(settings: Settings) -> None:
     if settings.stores.postgres_url is None:
         install_postgres()
     if not settings.stores.graph_url:
-        install_missing_libraries()
+        install_falkordb()

@@ -31,7 +31,7 @@ def find_server(settings: Settings) -> ServerInfo | None:
     """Return the server of this state folder, or None if it is stopped or still starting."""
     try:
         info = json.loads((settings.folder / INFO_FILE).read_text())
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
     identity = ProcessId(info["pid"], info["started"])
     return ServerInfo(identity, info["url"], info.get("public_url")) if identity.running else None

@@ -46,7 +46,7 @@ class ListedRoom:
     evidence_at: datetime
 
     @classmethod
-    def from_events(cls, events: Sequence[StoredEvent]) -> "ListedRoom":
+    def from_events(cls, events: Sequence[StoredEvent]) -> ListedRoom:
         """Summarise a room's whole stream."""
         history = RoomHistory(events)
         config = events[0].narrow(RoomOpened).event.config

@@ -29,7 +29,7 @@ class _Proxy:
     _host: Actor[TwinHost]
     _path: tuple[str, ...] = ()
 
-    def __getattr__(self, name: str) -> "_Proxy":
+    def __getattr__(self, name: str) -> _Proxy:
         """Return a proxy for the attribute `name` of this one, without calling the host."""
         return _Proxy(self._host, (*self._path, name))
 

@@ -35,7 +35,7 @@ from serving.twins.actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values
 
 
-async def open_twin_factory(settings: Settings, stores: LocalStores) -> "HostedTwinFactory":
+async def open_twin_factory(settings: Settings, stores: LocalStores) -> HostedTwinFactory:
     """Connect to Postgres and Redis and build the twin factory, inside the host actor that owns `stores`.
 
     Raises:

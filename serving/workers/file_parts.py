@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from ingestion.unpacking import Unpacker
 
 
-async def read_parts(unpacked: "Unpacker") -> AsyncGenerator[UnpackedFile]:
+async def read_parts(unpacked: Unpacker) -> AsyncGenerator[UnpackedFile]:
     """Yield a file's parts, one in memory at a time. An unreadable file gives one rejected part."""
     parts = unpacked.iter_files()
     while (part := await asyncio.to_thread(_read_next_part, unpacked.name, parts)) is not None:

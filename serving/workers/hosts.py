@@ -62,7 +62,7 @@ class ProjectorHost(RoomHost):
     instance waits for the locks. On a server without room hosts it also runs the rooms, which saves a process.
     """
 
-    def __init__(self, hosts: "Hosts") -> None:
+    def __init__(self, hosts: Hosts) -> None:
         super().__init__(HostedRoomFactory(hosts))
         self._hosts = hosts
         self._settings = hosts.settings
@@ -189,7 +189,7 @@ def build_projector_dependencies(adapters: Adapters, twins: Directory) -> Projec
 class HostedRoomFactory:
     """Builds the rooms of a room host. All rooms in a process share its connections."""
 
-    def __init__(self, hosts: "Hosts") -> None:
+    def __init__(self, hosts: Hosts) -> None:
         self._hosts = hosts
         self._connect = AsyncLazy(self._open)
         self._queue = PassQueue(self._are_hosts_idle)

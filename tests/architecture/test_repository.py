@@ -65,11 +65,13 @@ def test_every_pin_of_the_npm_lock_file_has_a_hash_and_none_has_an_address() -> 
 def test_telemetry_is_off_before_any_vendor_is_imported() -> None:
     code = "import json, os, parley.settings; print(json.dumps(dict(os.environ)))"
     environment = {"PATH": "/usr/bin:/bin", "MEM0_TELEMETRY": "True", "RAY_USAGE_STATS_ENABLED": "1"}
+    environment["HF_HUB_ETAG_TIMEOUT"] = "1500000000"  # httpx2 2.19 raises OverflowError on so long a wait.
     result = subprocess.run(
         [sys.executable, "-c", code], cwd=REPOSITORY, env=environment, capture_output=True, text=True, check=True
     )
     variables = ast.literal_eval(result.stdout)
     assert {name: variables[name] for name in VENDOR_ENVIRONMENT} == VENDOR_ENVIRONMENT
+    assert variables["HF_HUB_ETAG_TIMEOUT"] == "86400"
     assert {
         "MEM0_TELEMETRY",
         "GRAPHITI_TELEMETRY_ENABLED",

@@ -38,7 +38,7 @@ _PAUSE_S = 0.1
 class MatrixUser:
     """A `ChatUser`. `create_group` and `open_direct` wait for the bot to join, so it must be running."""
 
-    def __init__(self, network: "MatrixNetwork", client: nio.AsyncClient) -> None:
+    def __init__(self, network: MatrixNetwork, client: nio.AsyncClient) -> None:
         self.id = client.user_id
         self.client = client
         self.call = network.call

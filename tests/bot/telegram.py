@@ -122,7 +122,7 @@ class TelegramNetwork:
         fields = {"URL": self.settings["url"], "TOKEN": self.settings["token"], "ADMINS": ",".join(admins)}
         return {f"PARLEY_BOT__TELEGRAM__{name}": value for name, value in fields.items()}
 
-    def add_user(self, name: str) -> "TelegramPerson":
+    def add_user(self, name: str) -> TelegramPerson:
         user = TelegramPerson(self, next(self.ids), name)
         self.users[user.id] = user
         return user

@@ -96,7 +96,7 @@ class TelegramApi:
         finally:
             writer.close()
 
-    async def _answer(self, wire: "_Wire", number: int, request: Any) -> None:
+    async def _answer(self, wire: _Wire, number: int, request: Any) -> None:
         if self.known is None:
             raise _UnknownKey
         while hasattr(request, "query"):  # invokeWithLayer, invokeWithoutUpdates, initConnection

@@ -6,7 +6,7 @@ export BUILDAH_ISOLATION=chroot
 base=localhost/parley-test-base
 certificates=/etc/ssl/certs/ca-certificates.crt
 
-# Stands in for python:3.12-slim-bookworm: a minimal Debian, with Python and pip in /usr/local.
+# Stands in for python:3.14-slim-bookworm: a minimal Debian, with Python and pip in /usr/local.
 build_base() {
   container=$(buildah from scratch)
   trap 'buildah rm "$container" >/dev/null' EXIT

@@ -29,7 +29,7 @@ class Broken:
     def __init__(self, error: Exception) -> None:
         self._error = error
 
-    def __getattr__(self, _: str) -> "Broken":
+    def __getattr__(self, _: str) -> Broken:
         return self
 
     def __call__(self, *_: object, **__: object) -> Any:

@@ -121,9 +121,10 @@ def test_stop_keeps_data(folder: Path) -> None:
     assert count_people(embedded_falkordb.start_or_join(folder)) == 1
 
 
-def test_missing_package_gets_advice(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(sys.modules, "falkordb_bin", None)
-    with pytest.raises(ServerFailed, match=r"`embedded` extra.*PARLEY_STORES__GRAPH_URL"):
+def test_a_failed_download_gets_advice(folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("parley.system.downloads.INSTALL_ROOTS", (tmp_path / "downloads",))
+    monkeypatch.setenv("PIP_NO_INDEX", "1")
+    with pytest.raises(ServerFailed, match=r"(?s)Cannot download FalkorDB.*PARLEY_STORES__GRAPH_URL"):
         embedded_falkordb.start_or_join(folder)
 
 
@@ -173,6 +174,6 @@ def test_libraries_that_the_machine_lacks_are_downloaded_and_used(
 
     embedded_falkordb.start_or_join(folder)
 
-    downloaded = embedded_falkordb.install_missing_libraries().resolve()
+    downloaded = embedded_falkordb.install_falkordb().resolve()
     loaded = [Path(region.path) for region in psutil.Process(read_process(folder).pid).memory_maps()]
     assert {"libgomp", "libssl"} <= {file.name.partition(".")[0] for file in loaded if file.parent == downloaded}

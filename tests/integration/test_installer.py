@@ -1,4 +1,4 @@
-"""The installer on a machine without Python 3.12. It downloads from the real package registries."""
+"""The installer on a machine without Python 3.14. It downloads from the real package registries."""
 
 import os
 import shutil
@@ -39,7 +39,7 @@ def test_python_comes_from_conda_forge_if_uv_fails(clone: Path) -> None:
     result = create_venv(clone, without=["python3.12", "uv"])
 
     assert result.returncode == 0, result.stderr
-    assert (clone / ".venv/bin/python").resolve() == clone / ".python/bin/python3.12"
+    assert (clone / ".venv/bin/python").resolve() == clone / ".python/bin/python3.14"
     assert (clone / ".venv/bin/uv").exists()
     assert not leftover.exists()
 

@@ -106,7 +106,7 @@ def _move[T](ids: Iterable[str], source: dict[str, T], target: dict[str, T]) -> 
             target[event_id] = source.pop(event_id)
 
 
-def _move_imported(ids: Collection[str], source: "FoldState | _Replaced", target: "FoldState | _Replaced") -> None:
+def _move_imported(ids: Collection[str], source: FoldState | _Replaced, target: FoldState | _Replaced) -> None:
     """Move imported statements, appointments and calendars between the current state and what was replaced."""
     _move(ids, source.statements, target.statements)
     _move(ids, source.busy, target.busy)

@@ -35,7 +35,7 @@ class GoldenFactResult(Value):
     abstained: bool = Field(description="The answer cites none of the person's own words.")
 
     @property
-    def graded(self) -> "GoldenFactResult":
+    def graded(self) -> GoldenFactResult:
         """The result with both flags meaning "correct". An ended fact is correct if it was not stated."""
         return self.replace(recalled=not self.answered, answered=not self.answered) if self.fact.ended else self
 

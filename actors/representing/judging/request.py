@@ -44,7 +44,7 @@ class MatchRequest(Value):
     project_notes: tuple[str, ...] = ()
     is_brief: bool = False
 
-    def without_passages(self) -> "MatchRequest":
+    def without_passages(self) -> MatchRequest:
         """Return the request without the raw text of files, calendars and messages, for a provider that refuses it.
 
         What the person has confided stays, since the check has to protect it.

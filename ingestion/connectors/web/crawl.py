@@ -78,7 +78,7 @@ class _State:
     visited: int = 0
 
     @classmethod
-    def from_cursor(cls, start: WebAddress, cursor: Mapping[str, Any]) -> "_State":
+    def from_cursor(cls, start: WebAddress, cursor: Mapping[str, Any]) -> _State:
         """Resume an unfinished crawl, or else queue the start page and all known pages for a new one."""
         state = cls(known=dict(cursor.get("pages", {})))
         if "crawl" in cursor:

@@ -71,7 +71,7 @@ def extract_links(body: bytes, charset: str, address: WebAddress, header: str, r
     return target.result
 
 
-def _build_parser(target: "_LinkCollector", charset: str) -> "etree.HTMLParser[PageLinks]":
+def _build_parser(target: _LinkCollector, charset: str) -> etree.HTMLParser[PageLinks]:
     """Build a streaming HTML parser that reports to `target`. An unknown charset is ignored."""
     try:
         return etree.HTMLParser(target=target, encoding=charset or None, huge_tree=True)

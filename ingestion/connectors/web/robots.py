@@ -136,7 +136,7 @@ class RobotsCache:
         """Download a sitemap, and return whether it is an index, and its URLs. An unreadable one has none."""
         try:
             page = await self._client.get(address, (), _MAX_SITEMAP_BYTES)
-        except (FetchError, RejectedInputError):
+        except FetchError, RejectedInputError:
             return False, []
         return parse_sitemap(page.body) if page.status == 200 and not page.too_large else (False, [])
 
@@ -145,7 +145,7 @@ def parse_sitemap(body: bytes) -> tuple[bool, list[str]]:
     """Return whether a sitemap is an index, and its URLs. Invalid or malicious XML gives no URLs."""
     try:
         root = fromstring(body, forbid_dtd=True)
-    except (ParseError, DefusedXmlException, ValueError):
+    except ParseError, DefusedXmlException, ValueError:
         return False, []
     locations = root.findall(".//{*}loc")[:_MAX_SITEMAP_URLS]
     return root.tag.endswith("sitemapindex"), [location.text or "" for location in locations]

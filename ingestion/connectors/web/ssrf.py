@@ -61,7 +61,7 @@ class AddressGuard:
     allowed: frozenset[Network] = frozenset()
 
     @classmethod
-    def from_networks(cls, networks: str) -> "AddressGuard":
+    def from_networks(cls, networks: str) -> AddressGuard:
         """Build a guard from a list such as "10.1.0.0/16,fd00::/8", raising `ValueError` if invalid."""
         return cls(frozenset(ip_network(network.strip()) for network in networks.split(",") if network.strip()))
 
@@ -129,9 +129,7 @@ class WebAddress:
     target: str
 
     @classmethod
-    def parse(
-        cls, text: str, base: "WebAddress | None" = None, max_length: int = MAX_URL_LENGTH
-    ) -> "WebAddress | None":
+    def parse(cls, text: str, base: WebAddress | None = None, max_length: int = MAX_URL_LENGTH) -> WebAddress | None:
         """Parse a URL relative to `base`; None if it is invalid, not HTTP(S), too long or has credentials."""
         try:
             parts = urlsplit(urljoin(str(base), text.strip()) if base else text.strip())

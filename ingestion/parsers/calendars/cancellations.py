@@ -33,7 +33,7 @@ class Cancellation(Value):
         return self.uid, f"{self.occurrence}{_OPEN_END if self.following else ''}{stated}"
 
     @classmethod
-    def decode(cls, encoded: tuple[str, str]) -> "Cancellation":
+    def decode(cls, encoded: tuple[str, str]) -> Cancellation:
         """Rebuild a cancellation from its `encoded` form."""
         uid, text = encoded
         occurrence, _, stated = text.partition(_AS_OF)

@@ -123,7 +123,7 @@ def _format_time(value: Any, zone: ZoneInfo) -> str:
         at = datetime.fromisoformat(str(time_value.get("dateTime")))
         event_zone = _resolve_zone(time_value.get("timeZone"), zone.key)
         local = at.replace(tzinfo=event_zone) if at.tzinfo is None else at.astimezone(event_zone)
-    except (ValueError, OverflowError):  # It stays unreadable, but may still show its day.
+    except ValueError, OverflowError:  # It stays unreadable, but may still show its day.
         return f":?{_escape(_clean_value(time_value.get('date') or time_value.get('dateTime')))}"
 
     stamp = f"{local.year:04d}{local:%m%dT%H%M%S}"
@@ -134,7 +134,7 @@ def _format_utc(value: Any) -> str:
     """Convert an ISO 8601 time to iCalendar's form in UTC, or to "" if it is missing or invalid."""
     try:
         return f"{datetime.fromisoformat(str(value)).astimezone(UTC):%Y%m%dT%H%M%SZ}" if value else ""
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return ""
 
 
@@ -142,7 +142,7 @@ def _resolve_zone(name: Any, default: str) -> ZoneInfo:
     """Look up a zone. Falling back to `default` is safe, because the times carry their UTC offset."""
     try:
         return ZoneInfo(name) if isinstance(name, str) and re.fullmatch(r"[\w+/-]{1,60}", name) else ZoneInfo(default)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         return ZoneInfo(default)
 
 

@@ -49,7 +49,7 @@ class OutlookCsvParser(Parser):
         """Return whether the file is a CSV with rows under Outlook's calendar columns, in any language."""
         try:
             return name.lower().endswith(".csv") and bool(_read_rows(decode_csv(name, data)[:100_000]))
-        except (csv.Error, RejectedInputError):
+        except csv.Error, RejectedInputError:
             return False
 
     @override

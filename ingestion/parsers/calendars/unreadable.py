@@ -31,7 +31,7 @@ class UnreadableEvent(NamedTuple):
     first: tuple[datetime, datetime] | None = None
 
     @classmethod
-    def from_lines(cls, lines: Sequence[str]) -> "UnreadableEvent":
+    def from_lines(cls, lines: Sequence[str]) -> UnreadableEvent:
         """Read unfolded content lines. The values of a repeated property are joined."""
         fields: dict[str, str] = {}
         for match in filter(None, map(_PROPERTY.fullmatch, lines)):

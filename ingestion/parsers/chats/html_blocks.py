@@ -57,7 +57,7 @@ def split_blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tup
         try:
             tree = fragment_fromstring(sanitized, create_parent=True, parser=HTMLParser(encoding="utf-8"))
             yield current, HtmlBlock(tree)
-        except (etree.LxmlError, ValueError, AssertionError):
+        except etree.LxmlError, ValueError, AssertionError:
             continue
 
 

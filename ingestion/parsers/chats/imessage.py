@@ -81,7 +81,7 @@ class IMessageHtmlParser(ChatParser):
         return document.with_skipped({SkipReason.SYSTEM: data.count(b'class="announcement"')})
 
 
-def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
+def _parse_bubble(block: HtmlBlock) -> _RawMessage:
     """Read one message of the HTML export. Of an edited message, only the last version is kept."""
     date = READ_RECEIPT.sub("", f" {extract_text(block.find('timestamp'))}").strip()
     edited = block.find("edited")  # A table of all versions, newest last.
@@ -92,7 +92,7 @@ def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
 
 
 def _build_document(
-    name: str, media_type: str, raw_messages: "list[_RawMessage]", options: ParseOptions
+    name: str, media_type: str, raw_messages: list[_RawMessage], options: ParseOptions
 ) -> ParsedDocument:
     """Date the messages and render them as one thread, which is named after the file."""
     collector = MessageCollector()

@@ -58,7 +58,7 @@ class ExportedMessage(NamedTuple):
 
 
 def build_chat_document(
-    name: str, media_type: str, source: str, collector: "MessageCollector", options: ParseOptions
+    name: str, media_type: str, source: str, collector: MessageCollector, options: ParseOptions
 ) -> ParsedDocument:
     """Render messages as "2024-05-01 10:32 Ana: text" in the user's zone, under thread headings.
 

@@ -233,7 +233,7 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | str:
     try:
         mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
         return _read_email(name, mail)
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError):
+    except ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError:
         return SkipReason.UNREADABLE
 
 
@@ -335,7 +335,7 @@ def _decode_part(part: Mail) -> str:
     charset = (part.get_content_charset() or "utf-8").lower()
     try:
         return data.decode(_CHARSET_SUPERSETS.get(charset, charset), "strict")
-    except (LookupError, UnicodeDecodeError):
+    except LookupError, UnicodeDecodeError:
         return decode_text("a mail", data)[0] if data else ""
 
 
@@ -407,7 +407,7 @@ def _decode_field(value: str) -> str:
     value = " ".join(value[:_MAX_FIELD_LENGTH].split())
     try:
         return str(make_header(decode_header(value)))
-    except (ValueError, LookupError, HeaderParseError):
+    except ValueError, LookupError, HeaderParseError:
         return value
 
 
@@ -415,5 +415,5 @@ def _parse_date(text: str) -> datetime | None:
     """Parse a Date header to UTC, or return None if it is invalid or implausible."""
     try:
         return local_to_utc(parsedate_to_datetime(text), ZoneInfo("UTC"))
-    except (ValueError, TypeError, IndexError, OverflowError):
+    except ValueError, TypeError, IndexError, OverflowError:
         return None

@@ -78,7 +78,7 @@ def parse_outlook_message(name: str, data: bytes) -> Mail:
 class _Fields:
     """The properties of a .msg file, read by their hexadecimal tags."""
 
-    def __init__(self, container: "olefile.OleFileIO[str]") -> None:
+    def __init__(self, container: olefile.OleFileIO[str]) -> None:
         self._container = container
 
     def read_text(self, tag: str, folder: str = "") -> str:

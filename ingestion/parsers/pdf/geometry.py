@@ -26,13 +26,13 @@ class Box(NamedTuple):
     top: float
 
     @classmethod
-    def around(cls, points: Sequence[Point]) -> "Box":
+    def around(cls, points: Sequence[Point]) -> Box:
         """Return the smallest box that holds the points."""
         xs, ys = zip(*points, strict=True)
         return cls(min(xs), min(ys), max(xs), max(ys))
 
     @classmethod
-    def enclose(cls, boxes: Sequence["Box"]) -> "Box":
+    def enclose(cls, boxes: Sequence[Box]) -> Box:
         """Return the smallest box that holds the boxes."""
         return cls.around([corner for box in boxes for corner in ((box.left, box.bottom), (box.right, box.top))])
 
@@ -45,20 +45,20 @@ class Box(NamedTuple):
         """Return whether the point is in the box."""
         return self.left <= x <= self.right and self.bottom <= y <= self.top
 
-    def overlaps(self, other: "Box") -> bool:
+    def overlaps(self, other: Box) -> bool:
         """Return whether the boxes have a point in common."""
         is_level = self.bottom <= other.top and other.bottom <= self.top
         return is_level and self.left <= other.right and other.left <= self.right
 
-    def split_at_x(self, xs: Sequence[float]) -> list["Box"]:
+    def split_at_x(self, xs: Sequence[float]) -> list[Box]:
         """Return the parts between vertical cuts, which are given in rising order."""
         return [self._replace(left=left, right=right) for left, right in pairwise([self.left, *xs, self.right])]
 
-    def split_at_y(self, ys: Sequence[float]) -> list["Box"]:
+    def split_at_y(self, ys: Sequence[float]) -> list[Box]:
         """Return the parts between horizontal cuts, which are given in rising order."""
         return [self._replace(bottom=bottom, top=top) for bottom, top in pairwise([self.bottom, *ys, self.top])]
 
-    def widen(self, margin: float) -> "Box":
+    def widen(self, margin: float) -> Box:
         """Return the box with a margin on all sides."""
         return Box(self.left - margin, self.bottom - margin, self.right + margin, self.top + margin)
 

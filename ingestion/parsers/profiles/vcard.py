@@ -35,7 +35,7 @@ def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     for card in filter(str.strip, CARD_START.split(text)):
         try:
             contacts.append(_render_contact(vobject.readOne(card, allowQP=True)))
-        except (vobject.base.VObjectError, ValueError, LookupError, AttributeError):
+        except vobject.base.VObjectError, ValueError, LookupError, AttributeError:
             skipped["Contacts that cannot be read"] += 1
     return {"text": "\n\n".join(contacts), "skipped": skipped}
 

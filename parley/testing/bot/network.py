@@ -37,7 +37,7 @@ class ChatUser(Protocol):
 
     id: str
 
-    def create_group(self, title: str, others: "list[ChatUser]", *, is_public: bool = False) -> str:
+    def create_group(self, title: str, others: list[ChatUser], *, is_public: bool = False) -> str:
         """Create a group with these people and the bot, and return its ID once all are in it.
 
         Args:

@@ -36,7 +36,7 @@ class SlackNetwork:
             "PARLEY_BOT__SLACK__ADMINS": ",".join(admins),
         }
 
-    def add_user(self, name: str, **fields: Any) -> "SlackPerson":
+    def add_user(self, name: str, **fields: Any) -> SlackPerson:
         id = self.server.make_id("U")
         self.server.users[id] = {"id": id, "profile": {"display_name": "", "real_name": name}, **fields}
         return SlackPerson(self, id)

@@ -74,5 +74,5 @@ async def predict_verdicts(services: Services, uid: str, question: RoomQuestion)
     """Ask a person's twin to judge a question's options. None if it is unavailable or slow, so that voting works."""
     try:
         return await asyncio.wait_for(services.twin(uid).call(Twin.preview_verdicts, question), _PREDICTION_TIMEOUT_S)
-    except (VoteError, TimeoutError):
+    except VoteError, TimeoutError:
         return None

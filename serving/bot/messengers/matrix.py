@@ -241,7 +241,7 @@ class MatrixMessenger:
                     await self._record_direct(chat, event.sender)
         try:
             await _call(self._client.join(chat))
-        except (ChatRefusal, ChatOutage):
+        except ChatRefusal, ChatOutage:
             # The inviter's server must not hold up all chats. If ours is down, this fails too, and all is repeated.
             with suppress(ChatRefusal):
                 await _call(self._client.room_leave(chat))

@@ -56,7 +56,7 @@ class Room:
     id: str
     lines: list[Line]
     ends: list[Line]
-    challenges: "Room | None" = None
+    challenges: Room | None = None
     answers: dict[str, Literal["agrees", "objects", "vetoes"]] = field(default_factory=dict)
     is_open: bool = True
     is_deleted: bool = False

@@ -12,7 +12,7 @@ from parley.errors import SyncError
 from serving.api.schema import STATUS_BY_CODE
 
 
-def _put_with_size_limit(folder: Path, results: "multiprocessing.Queue[tuple[str, bool, int]]") -> None:
+def _put_with_size_limit(folder: Path, results: multiprocessing.Queue[tuple[str, bool, int]]) -> None:
     import asyncio
 
     signal.signal(signal.SIGXFSZ, signal.SIG_IGN)  # then the write fails, as on a full disk

@@ -30,7 +30,7 @@ class ScriptedPoll(RoomHarness):
     def __getitem__(self, person: str) -> ScriptedTwin:
         return self.twins[person]
 
-    def rate(self, ratings: str) -> "ScriptedPoll":
+    def rate(self, ratings: str) -> ScriptedPoll:
         """Give each twin one word, with a digit or "-" for each listed option."""
         labels = [option.label for option in self.config.question.options]
         for twin, word in zip(self.twins.values(), ratings.split(), strict=False):

@@ -48,7 +48,7 @@ class Table(Group):
     room: str
 
     @classmethod
-    async def seat(cls, mode: str = "speak_for_me", *more: str) -> "Table":
+    async def seat(cls, mode: str = "speak_for_me", *more: str) -> Table:
         table = await cls.create(ana="", ben="", cleo="")
         world = table.world
         table.model = EchoModel()
