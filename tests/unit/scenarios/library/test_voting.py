@@ -72,7 +72,7 @@ def test_a_person_reads_their_task_and_leaves_it_to_their_twin() -> None:
     fay = Twin("Fay", "I love cooking.")
     gil = Twin("Gil", "I love driving.")
     room = Room("Who does what: cooking (3 hours), driving (2 hours)?", [fay, gil])
-    assert room.describe_for(fay) == ["cooking: Fay, 3 h"]
+    assert room.describe_for(fay) == ["cooking: 3 h"]
     room.leave_to_twin(fay)
     assert room.waiting_for == [gil]
 
