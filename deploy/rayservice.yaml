@@ -22,7 +22,7 @@ spec:
         deployments:
           - {name: api, num_replicas: 2, max_replicas_per_node: 1}
   rayClusterConfig:
-    rayVersion: "2.60.0"
+    rayVersion: "2.61.0"
     authOptions:
       mode: token
     headGroupSpec:

@@ -14,7 +14,7 @@ from parley.records import Value
 E = TypeVar("E", bound=JournalEvent, default=JournalEvent, covariant=True)
 
 
-class NewEvent(Value, Generic[E]):
+class NewEvent(Value, Generic[E]):  # noqa: UP046  a type parameter could not be declared covariant
     """An event that has not been appended to the journal yet.
 
     Attributes:
@@ -45,7 +45,7 @@ class NewEvent(Value, Generic[E]):
         )
 
 
-class StoredEvent(NewEvent[E], Generic[E]):
+class StoredEvent(NewEvent[E], Generic[E]):  # noqa: UP046
     """A stored journal event. `version` numbers the events of a stream from 1, without gaps."""
 
     version: int = Field(ge=1)

@@ -5,6 +5,7 @@ Only composition roots call `load_settings()`: serve_app, `parley`, the launcher
 """
 
 import os
+import warnings
 from datetime import datetime
 from difflib import get_close_matches
 from pathlib import Path
@@ -287,6 +288,7 @@ def configure_vendors() -> None:
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # our matrices are small: more threads only spin
     if len(os.environ.get("HF_HUB_ETAG_TIMEOUT", "")) > 6:  # Mirrors advise decades, which overflow in httpx2 2.19.
         os.environ["HF_HUB_ETAG_TIMEOUT"] = "86400"
+    warnings.filterwarnings("ignore", "SOCKS support in urllib3")  # Importing trafilatura 2.4 prints it.
     # Mem0 makes this folder when it is imported. A server calls `set_mem0_folder` first.
     os.environ.setdefault("MEM0_DIR", str(Path.home() / ".cache/parley/mem0"))
 

@@ -176,20 +176,12 @@ def _is_url(text: str) -> bool:
 
 
 def _simplify_tree(tree: Any) -> None:
-    """Remove navigation, footers, comments and emphasis in place, and mark quotations with ">" or quotation marks."""
+    """Remove navigation, footers, comments and emphasis in place, and give inline quotations their marks."""
     unwanted = tree.xpath(f"{_BOILERPLATE} | {_COMMENTS} | {_SITE_AUTHOR}")
     removable = [element for element in unwanted if element.getparent() is not None]
     for element in removable:
         element.drop_tree()
     etree.strip_tags(tree, *_INLINE)
-
-    outermost = [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]
-    for quote in outermost:
-        for block in quote.iter("blockquote", "p", "li", "div"):
-            if block.text and block.text.strip():
-                block.text = "> " + _INVALID_CHARS.sub(" ", block.text).lstrip()
-        for line in quote.iter("br"):
-            line.tail = "> " + _INVALID_CHARS.sub(" ", line.tail or "").lstrip()
 
     for inline_quote in tree.iter("q"):
         inline_quote.text = "“" + _INVALID_CHARS.sub(" ", inline_quote.text or "")
@@ -200,6 +192,15 @@ def _simplify_tree(tree: Any) -> None:
 def _list_side_notes(tree: Any, main_text: str, title: str) -> list[str]:
     """Simplify `tree` in place, and list its paragraphs that are neither title nor main text."""
     _simplify_tree(tree)
+    # trafilatura marks quotations only in the main text.
+    outermost = [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]
+    for quote in outermost:
+        for block in quote.iter("blockquote", "p", "li", "div"):
+            if block.text and block.text.strip():
+                block.text = "> " + _INVALID_CHARS.sub(" ", block.text).lstrip()
+        for line in quote.iter("br"):
+            line.tail = "> " + _INVALID_CHARS.sub(" ", line.tail or "").lstrip()
+
     etree.strip_tags(tree, "a", "span", "code")
     etree.strip_elements(tree, "head", "script", with_tail=False)
 
