@@ -14,6 +14,7 @@ NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
+HAS_NODE := command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'
 
 .PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
 
@@ -66,12 +67,12 @@ neo4j-for-tests: .venv/.dev
 	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: apt-get install openjdk-17-jre-headless maven" >&2; fi
 
 npm-for-tests:
-	@if command -v npm >/dev/null && node -e 'URL.parse("")' 2>/dev/null; then $(MAKE) --no-print-directory -s $(NODE_MODULES:=/.package-lock.json); \
-	elif [ -n "$$CI" ]; then echo "CI needs Node.js 20.18 or later, with npm" >&2; exit 1; \
-	else echo "NOT RUN: sign-in at a real provider, and the accessibility and TypeScript checks. Requires: Node.js 20.18 or later, with npm" >&2; fi
+	@if $(HAS_NODE); then $(MAKE) --no-print-directory -s $(NODE_MODULES:=/.package-lock.json); \
+	elif [ -n "$$CI" ]; then echo "CI needs Node.js 26 or later, with npm" >&2; exit 1; \
+	else echo "NOT RUN: sign-in at a real provider, and the accessibility and TypeScript checks. Requires: Node.js 26 or later, with npm" >&2; fi
 
 node_modules/.package-lock.json: package-lock.json
-	@command -v npm >/dev/null || { echo "Checking the page needs Node.js 20.18 or later, with npm" >&2; exit 1; }
+	@$(HAS_NODE) || { echo "Checking the page needs Node.js 26 or later, with npm" >&2; exit 1; }
 	@npm ci
 
 %/node_modules/.package-lock.json: %/package-lock.json

@@ -54,8 +54,8 @@ def checkout(client: ApiClient, tmp_path_factory: pytest.TempPathFactory) -> Pat
 
 
 def test_the_example_decides_dinner(checkout: Path, server: RunningServer) -> None:
-    assert run_node(checkout, TSC, "-p", "examples/typescript", "--noCheck").stdout == ""  # `make lint` checks it.
-    answer, _, winner = run_node(checkout, "out/typescript/dinner.js", server.url).stdout.partition("closed. Winner: ")
+    output = run_node(checkout, "examples/typescript/dinner.ts", server.url).stdout
+    answer, _, winner = output.partition("closed. Winner: ")
     assert "The mediator: " in answer
     assert winner.lower() == "pizza\n"
 

@@ -17,7 +17,7 @@ _IS_INSTALLED = shutil.which("node") and (_FOLDER / "node_modules" / "oidc-provi
 NEEDS_PROVIDER = pytest.mark.lacking(
     ""
     if _IS_INSTALLED or os.environ.get("CI")
-    else "Sign-in at a real provider needs Node.js 20.18 or later: make test-slow"
+    else "Sign-in at a real provider needs Node.js 26 or later: make test-slow"
 )
 
 
