@@ -14,6 +14,7 @@ NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
+HAS_JAVA := java --version 2>/dev/null | awk 'NR == 1 { major = $$2 + 0 } END { exit major < 25 }'
 HAS_NODE := command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'
 
 .PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
@@ -62,9 +63,9 @@ test-open-webui: .venv/.dev ## Install Open WebUI into a temporary environment, 
 	@tests/e2e/open_webui/run.sh
 
 neo4j-for-tests: .venv/.dev
-	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \
-	elif [ -n "$$CI" ]; then echo "CI needs Neo4j: apt-get install openjdk-17-jre-headless maven" >&2; exit 1; \
-	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: apt-get install openjdk-17-jre-headless maven" >&2; fi
+	@if $(HAS_JAVA) && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \
+	elif [ -n "$$CI" ]; then echo "CI needs Java 25 or later and Maven" >&2; exit 1; \
+	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: Java 25 or later and Maven" >&2; fi
 
 npm-for-tests:
 	@if $(HAS_NODE); then $(MAKE) --no-print-directory -s $(NODE_MODULES:=/.package-lock.json); \
@@ -102,7 +103,7 @@ unit-tests:
 	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit
 	@$(PY) -m pytest -q tests/architecture
 
-neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
+neo4j: .venv/.ready ## Download and start Neo4j (needs Java 25 and Maven)
 	@$(PARLEY) neo4j start
 
 rebuild: .venv/.ready ## Rebuild the Mem0 and graph projections from the journal

@@ -36,12 +36,15 @@ services:
     restart: unless-stopped
 
   neo4j:
-    image: neo4j:5.26-community
+    image: neo4j:2026.10-community
     init: true
     entrypoint: ["bash", "/scripts/neo4j.sh", "/shared", "/data", "/startup/docker-entrypoint.sh", "neo4j"]
     environment:
       IS_READY: &neo4j-is-ready wget --quiet --spider http://127.0.0.1:7474
       NEO4J_dbms_usage__report_enabled: "false"
+      NEO4J_dbms_fleet__manager_enabled: "false"
+      NEO4J_server_fleet__discovery_enabled: "false"
+      NEO4J_db_query_default__language: CYPHER_5
     volumes:
       - neo4j:/data
       - ./deploy/compose:/scripts:ro,z

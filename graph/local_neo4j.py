@@ -1,6 +1,7 @@
-"""Run a local Neo4j 5.26 without Docker, from Maven Central's jars on Java 17 (`parley neo4j`)."""
+"""Run a local Neo4j without Docker, from Maven Central's jars on Java 25 (`parley neo4j`)."""
 
 import json
+import re
 import secrets
 import shlex
 import shutil
@@ -26,10 +27,11 @@ from parley.system.processes import (
 )
 
 _POM = Path(__file__).parent / "neo4j" / "pom.xml"
-_MAIN_JAR = "neo4j-5.26.30.jar"
-_INSTALL_COMMAND = "apt-get install openjdk-17-jre-headless maven"
+_MAIN_JAR = "neo4j-2026.10.2.jar"
+_JAVA_VERSION = 25
 _BOLT_HANDSHAKE = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
 _OPENED_MODULES = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
+_NATIVE_ACCESS = ("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow")
 _ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
 _JVM_OPTIONS = (
     "-Xms512m",
@@ -42,11 +44,15 @@ _JVM_OPTIONS = (
 """Tuned for start-up time rather than throughput."""
 
 # In a database this small every write would trigger replanning, hence `min_replan_interval`.
+# Fleet discovery would announce the server to the local network. Cypher 5 is the language that Neo4j 5.26 has too.
 _CONFIGURATION = """\
 server.bolt.listen_address=127.0.0.1:{port}
 server.http.enabled=false
 server.https.enabled=false
 dbms.usage_report.enabled=false
+dbms.fleet_manager.enabled=false
+server.fleet_discovery.enabled=false
+db.query.default_language=CYPHER_5
 server.memory.heap.max_size=512m
 server.memory.pagecache.size=128m
 db.tx_log.preallocate=false
@@ -63,13 +69,14 @@ class Neo4jLogin(NamedTuple):
 
 
 def describe_missing_tools() -> str:
-    """Return an installation hint if Java or Maven is missing, else an empty string."""
-    missing = [name for name in ("java", "mvn") if shutil.which(name) is None]
-    return f"Neo4j needs {' and '.join(missing)}, not found on PATH: {_INSTALL_COMMAND}" if missing else ""
+    """Return an installation hint if Java is missing or too old, or Maven is missing, else an empty string."""
+    if _read_java_version() >= _JAVA_VERSION and shutil.which("mvn"):
+        return ""
+    return f"Neo4j needs Java {_JAVA_VERSION} or later and Maven on PATH. conda-forge has them as openjdk and maven."
 
 
 def fetch(folder: Path) -> Path:
-    """Download the server's jars (120 MB) into `folder / "lib"` if necessary, and return that path.
+    """Download the server's jars (150 MB) into `folder / "lib"` if necessary, and return that path.
 
     Raises:
         ServerFailed: Java or Maven is missing, or the download failed.
@@ -79,6 +86,9 @@ def fetch(folder: Path) -> Path:
         return library
     if missing := describe_missing_tools():
         raise ServerFailed(missing)
+
+    for outdated in library.glob("*"):  # another version's jars would be on the class path too
+        outdated.unlink()
 
     goal = "dependency:copy-dependencies"
     command = ["mvn", "-q", "-B", "-f", str(_POM), goal, f"-DoutputDirectory={library}", "-DincludeScope=runtime"]
@@ -139,6 +149,15 @@ def build_reset_command(folder: Path) -> str:
     return shlex.join([sys.executable, "-m", "serving", "neo4j", "empty", "--folder", str(folder.resolve())])
 
 
+def _read_java_version() -> int:
+    """Return the major version of the Java on PATH, or 0 if there is none."""
+    if shutil.which("java") is None:
+        return 0
+    run = subprocess.run(["java", "--version"], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    version = re.search(r"^\w+ (\d+)", run.stdout, re.MULTILINE)
+    return int(version[1]) if version else 0
+
+
 def _describe_server(home: Path) -> SharedServer:
     """Return the handle by which processes find, start and stop the server in `home`."""
     return SharedServer("neo4j", home, lambda _: _is_listening(home))
@@ -170,8 +189,8 @@ def _prepare_launch(home: Path, library: Path) -> LaunchSpec:
     (home / "conf" / "neo4j.conf").write_text(_CONFIGURATION.format(port=port))
 
     opened = [f"--add-opens={module}=ALL-UNNAMED" for module in _OPENED_MODULES]
-    java = [shutil.which("java") or "java", *_JVM_OPTIONS, "-cp", f"{library}/*", *opened]
-    entry = ["org.neo4j.server.CommunityEntryPoint", f"--home-dir={home}", f"--config-dir={home / 'conf'}"]
+    java = [shutil.which("java") or "java", *_JVM_OPTIONS, "-cp", f"{library}/*", *opened, *_NATIVE_ACCESS]
+    entry = ["org.neo4j.server.Neo4jCommunity", f"--home-dir={home}", f"--config-dir={home / 'conf'}"]
     return LaunchSpec((*java, *entry))
 
 

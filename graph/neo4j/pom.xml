@@ -6,24 +6,11 @@
   <artifactId>local-neo4j</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <properties>
-    <neo4j.version>5.26.30</neo4j.version>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>org.neo4j</groupId>
       <artifactId>neo4j</artifactId>
-      <version>${neo4j.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.neo4j</groupId>
-      <artifactId>neo4j-bolt</artifactId>
-      <version>${neo4j.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.neo4j</groupId>
-      <artifactId>neo4j-fulltext-index</artifactId>
-      <version>${neo4j.version}</version>
+      <version>2026.10.2</version>
     </dependency>
   </dependencies>
   <build>
@@ -32,7 +19,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>2.8</version>
+          <version>3.11.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

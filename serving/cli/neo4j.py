@@ -10,7 +10,7 @@ from serving.cli.console import Json, report
 if TYPE_CHECKING:
     from graph.local_neo4j import Neo4jLogin
 
-app = Typer(help="Run a local Neo4j (needs Java 17 and Maven).", no_args_is_help=True)
+app = Typer(help="Run a local Neo4j (needs Java 25 and Maven).", no_args_is_help=True)
 
 Folder = Annotated[Path, Option(resolve_path=True, help="Where Neo4j's libraries and data are stored.")]
 _FOLDER = Path(".neo4j")

@@ -3,7 +3,7 @@
 set -euo pipefail
 for program in buildah debootstrap curl ip java jq mvn unzip; do
   command -v $program >/dev/null && [ "$(id -u)" = 0 ] && continue
-  echo "This needs root, and: apt-get install buildah debootstrap curl iproute2 jq maven openjdk-17-jre-headless unzip" >&2
+  echo "This needs root, Java 25, Maven, and: apt-get install buildah debootstrap curl iproute2 jq unzip" >&2
   exit 1
 done
 unset "${!PARLEY_@}" POSTGRES_PASSWORD NEO4J_PASSWORD

@@ -76,7 +76,7 @@ def test_ray_starts_in_the_image_workdir() -> None:
 
 
 def test_app_waits_for_healthy_stores() -> None:
-    images = {"postgres": "pgvector/pgvector:", "neo4j": "neo4j:5.26", "redis": "redis:"}
+    images = {"postgres": "pgvector/pgvector:", "neo4j": "neo4j:2026.10", "redis": "redis:"}
     assert services()["app"]["depends_on"] == {name: {"condition": "service_healthy"} for name in images}
     for name, image in (images | {"app": "parley:"}).items():
         assert services()[name]["image"].startswith(image)
