@@ -130,7 +130,7 @@ my-model: .venv/.ready ## Measure the main results with your LLM, after a cost e
 pictures: .venv/.dev ## Update the screenshots in the docs and on the page
 	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py tests/e2e/page/test_debate.py tests/e2e/page/test_first_visit.py
 	@cp out/page/debate-light.png out/page/debate-dark.png serving/web/pictures/
-	@for picture in docs/images/room.png docs/images/debate.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
+	@for picture in docs/images/room.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
 load: .venv/.dev ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"
 	@tools/load_test.sh $(LOAD)

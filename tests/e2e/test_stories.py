@@ -5,7 +5,6 @@ from pathlib import Path
 
 from parley.client import Client
 from parley.client.models import RoomState
-from parley.settings import REPOSITORY
 from parley.testing import Move, Scenario, ScriptedEndpoint
 from parley.testing.server import JUNE, RunningServer
 from scenarios.demo.checks import check_answer, check_room, check_vote
@@ -38,10 +37,10 @@ def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barb
     assert "a limit may be missing" not in printed
 
 
-def test_the_barbecue_prints_what_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
-    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
-    for line in excerpt.splitlines():
-        assert " ".join(line.split()) in barbecue[1]
+def test_the_barbecue_says_what_is_best_and_what_is_ruled_out(barbecue: tuple[RoomState, str]) -> None:
+    assert "Best guess: 20 June · Grilled halloumi." in barbecue[1]
+    assert "- Grilled halloumi: Ana and Chloe like it." in barbecue[1]
+    assert "- Ruled out: 6 June, 13 June, pork ribs and chicken satay with peanut sauce." in barbecue[1]
 
 
 def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_server: RunningServer) -> None:

@@ -50,7 +50,6 @@ def list_blocks(language: str) -> list[str]:
 def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_folder(tmp_path: Path) -> None:
     code = list_blocks("python")[0]
     assert len(code.splitlines()) == 10
-    assert code in (REPOSITORY / "README.md").read_text()
     (tmp_path / "ten_lines.py").write_text(code)
     environment = OFFLINE | {"PARLEY_STATE": str(tmp_path / "state")}
     run = subprocess.run([sys.executable, "-c", _AUDIT], cwd=tmp_path, env=environment, capture_output=True, text=True)

@@ -1,4 +1,4 @@
-"""The web page in a real browser, with sign-in. `make pictures` saves screenshots for the README."""
+"""The web page in a real browser, with sign-in. `make pictures` saves screenshots for the docs."""
 
 import re
 import zipfile
