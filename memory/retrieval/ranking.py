@@ -107,7 +107,7 @@ def score_in_context(
     return scores + _OPENING_WEIGHT / (1 + places // 2)
 
 
-def spread_maximum[T: np.generic](values: NDArray[T], sizes: Numbers) -> NDArray[T]:
+def spread_maximum[T: np.number | np.bool](values: NDArray[T], sizes: Numbers) -> NDArray[T]:
     """Return for each memory the greatest value in its session, given the sizes of the consecutive sessions."""
     return np.repeat(np.maximum.reduceat(values, sizes.cumsum() - sizes), sizes)
 

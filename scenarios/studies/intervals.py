@@ -55,8 +55,8 @@ def compare_shares(values: Values, reference: Values) -> MeanInterval:
     if difference is None:
         return MeanInterval(0)
 
-    gained = (int(np.sum(values > reference)) + 1) / (pairs + 2)
-    lost = (int(np.sum(values < reference)) + 1) / (pairs + 2)
+    gained = (int(np.sum(np.greater(values, reference))) + 1) / (pairs + 2)
+    lost = (int(np.sum(np.less(values, reference))) + 1) / (pairs + 2)
     centre = gained - lost
     margin = _Z * ((gained + lost - centre**2) / (pairs + 2)) ** 0.5
     return MeanInterval(pairs, difference, max(-1, centre - margin), min(1, centre + margin))

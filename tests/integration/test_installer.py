@@ -36,7 +36,7 @@ def test_python_comes_from_conda_forge_if_uv_fails(clone: Path) -> None:
     (clone / ".venv/bin").mkdir(parents=True)
     (clone / ".venv/bin/python").symlink_to("a-python-that-is-gone")
 
-    result = create_venv(clone, without=["python3.12", "uv"])
+    result = create_venv(clone, without=["python3.14", "uv"])
 
     assert result.returncode == 0, result.stderr
     assert (clone / ".venv/bin/python").resolve() == clone / ".python/bin/python3.14"
@@ -45,7 +45,7 @@ def test_python_comes_from_conda_forge_if_uv_fails(clone: Path) -> None:
 
 
 def test_a_system_package_is_the_last_resort(clone: Path) -> None:
-    result = create_venv(clone, without=["python3.12", "uv", "python3"])
+    result = create_venv(clone, without=["python3.14", "uv", "python3"])
 
     assert result.returncode == 1
     assert "apt-get install python3-venv" in result.stderr
