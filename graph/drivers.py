@@ -24,15 +24,15 @@ from graphiti_core.driver.driver import GraphDriver
 from graphiti_core.driver.falkordb_driver import FalkorDriver
 from graphiti_core.driver.neo4j_driver import Neo4jDriver
 from graphiti_core.embedder.client import EmbedderClient
-from graphiti_core.llm_client.client import LLMClient
-from graphiti_core.llm_client.config import LLMConfig
+from graphiti_core.llm_client import LLMClient, LLMConfig, LLMRuntime, LLMTransport
+from graphiti_core.utils.datetime_utils import convert_datetimes_to_strings
 
 from graph import queries
 from parley.ports import Embedder
 
 assert parley.settings.VENDOR_ENVIRONMENT["GRAPHITI_TELEMETRY_ENABLED"] == "false"
 
-# Their error logs contain query parameters, and so people's texts. Callers get the exception anyway.
+# Their error logs quote queries and errors, which may hold people's texts. Callers get the exception anyway.
 for _name in ("graphiti_core.driver.falkordb_driver", "graphiti_core.driver.neo4j_driver"):
     logging.getLogger(_name).setLevel(logging.CRITICAL)
 logging.getLogger("neo4j.notifications").setLevel(logging.ERROR)  # "property key does not exist" on every search
@@ -106,21 +106,24 @@ class FalkorBackend:
     def __init__(self, socket_or_url: str, connections: int = 16) -> None:
         self._server = redis.asyncio.Redis(connection_pool=_create_pool(socket_or_url, connections))
         self._ping_client = redis.asyncio.Redis(connection_pool=_create_pool(socket_or_url, 1))
-        self._driver: FalkorDriver | None = None
+        self._client: FalkorDB | None = None
+        self._drivers: dict[str, FalkorDriver] = {}
         self._connecting = asyncio.Lock()
 
-    async def _connect(self) -> FalkorDriver:
-        """Return the driver that all groups share, connecting on first use."""
+    async def _connect(self) -> FalkorDB:
+        """Return the client that all groups share, connecting on first use."""
         async with self._connecting:
-            if self._driver is None:
+            if self._client is None:
                 await self._server.execute_command("PING")  # unlike FalkorDB's constructor, this can be cancelled
-                pool = self._server.connection_pool
-                self._driver = await asyncio.to_thread(lambda: FalkorDriver(falkor_db=FalkorDB(connection_pool=pool)))
-            return self._driver
+                self._client = await asyncio.to_thread(FalkorDB, connection_pool=self._server.connection_pool)
+            return self._client
 
     async def get_driver(self, group: str) -> GraphDriver:
-        """Return a driver for the group's graph, on the shared connection pool."""
-        return (await self._connect()).with_database(group)
+        """Return the driver for the group's graph, on the shared connection pool."""
+        if group not in self._drivers:
+            client = await self._connect()
+            self._drivers[group] = await asyncio.to_thread(FalkorDriver, falkor_db=client, database=group)
+        return self._drivers[group]
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
         """Run a query with GRAPH.RO_QUERY and return its rows. An unknown group has none.
@@ -128,10 +131,10 @@ class FalkorBackend:
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        prepared: dict[str, Any] = FalkorDriver.convert_datetimes_to_strings({**params, "group": group})
+        prepared: dict[str, Any] = convert_datetimes_to_strings({**params, "group": group})
         try:
-            driver = await self._connect()
-            result = await driver.client.select_graph(group).ro_query(query, prepared)
+            client = await self._connect()
+            result = await client.select_graph(group).ro_query(query, prepared)
         except redis.exceptions.ResponseError as cause:
             if "empty key" in str(cause):
                 return []
@@ -157,9 +160,10 @@ class FalkorBackend:
 
     async def drop(self, group: str) -> None:
         """Delete the group's graph, if it exists."""
+        self._drivers.pop(group, None)
         try:
-            driver = await self._connect()
-            await driver.client.select_graph(group).delete()
+            client = await self._connect()
+            await client.select_graph(group).delete()
         except redis.exceptions.ResponseError as cause:
             if "empty key" not in str(cause):
                 raise
@@ -347,6 +351,10 @@ class DisabledLlm(LLMClient):
     async def _generate_response(self, *args: object, **options: object) -> dict[str, Any]:
         """Raise `AssertionError`, because Graphiti must never call an LLM."""
         raise AssertionError("Graphiti called an LLM, but Parley only writes structured facts")
+
+
+DISABLED_LLM = LLMRuntime(LLMTransport(DisabledLlm()).model("none"))
+"""Without it, Graphiti would create a client of OpenAI."""
 
 
 class DisabledReranker(CrossEncoderClient):

@@ -5,7 +5,6 @@ invalidate a fact and merge different nodes that share a name, so a replay could
 """
 
 import asyncio
-import copy
 import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -17,8 +16,8 @@ import numpy as np
 
 from graph.drivers import (
     CONNECTION_ERRORS,
+    DISABLED_LLM,
     QUERY_ERRORS,
-    DisabledLlm,
     DisabledReranker,
     FalkorBackend,
     GraphBackend,
@@ -27,7 +26,6 @@ from graph.drivers import (
 )
 
 from graphiti_core import Graphiti  # isort: skip  # after graph.drivers, which switches its telemetry off
-from graphiti_core.driver.driver import GraphDriver
 from graphiti_core.edges import EntityEdge
 from graphiti_core.nodes import EntityNode
 
@@ -35,7 +33,6 @@ from graph import ontology, queries, rows
 from graph.ontology import STATEMENT_RELATIONS, Relation, validate_group
 from graph.rows import FactInterval, StoredFact, compute_end_times
 from graph.search import search_entities, search_facts
-from graph.search_queries import SearchQueries
 from parley.errors import RequestError, RetrievalError, translate_errors
 from parley.ports import NO_EVENT, Clock, Embedder
 from parley.records import Entity, Fact
@@ -67,7 +64,7 @@ class GraphitiGraph:
         self._restart = SingleFlight(restart) if restart else None
         self._liveness = LivenessMonitor(database.ping)
         self._write_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
-        self._readers: dict[str, Graphiti] = {}  # for the groups whose embedder has been checked
+        self._checked_groups: set[str] = set()  # those that exist, with vectors of this embedder
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         """Store facts and their entities. Idempotent.
@@ -100,7 +97,7 @@ class GraphitiGraph:
     async def delete_entity(self, group: str, entity: Entity) -> None:
         """Delete an entity of a graph partition, such as "project-trip", with its facts."""
         params = {"id": rows.derive_entity_id(group, entity)}
-        await self._read(group, lambda _: self._database.write(group, queries.DELETE_ENTITY, params))
+        await self._read(group, lambda: self._database.write(group, queries.DELETE_ENTITY, params))
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         """Delete the facts of these events and return their number. Facts they superseded hold again.
@@ -136,7 +133,7 @@ class GraphitiGraph:
             source, relation, name = slot
             params["slot"] = rows.derive_slot_id(rows.derive_entity_id(group, source), relation, name)
 
-        found = await self._read(group, lambda _: self._database.read(group, query, params))
+        found = await self._read(group, lambda: self._database.read(group, query, params))
         facts = [(rows.parse_fact(group, row), row["id"]) for row in found]
         return [fact for fact, _ in sorted(facts, key=lambda pair: (pair[0].valid_at, pair[1]))]
 
@@ -163,16 +160,27 @@ class GraphitiGraph:
         if not query.strip():
             return []
         period = (at.astimezone(UTC) - timedelta(days=grace_days), at.astimezone(UTC))
-        return await self._read(
-            group,
-            lambda graphiti: search_facts(
-                graphiti, group, query, source=anchor, period=period, limit=limit, relations=relations
-            ),
-        )
+
+        async def search() -> list[Fact]:
+            """Embed the query, and search with it."""
+            [vector] = await self._embedder.embed([query])
+            return await search_facts(
+                self._database, group, query, vector, source=anchor, period=period, limit=limit, relations=relations
+            )
+
+        return await self._read(group, search)
 
     async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
         """Search the named entities of a group, such as people and places, by meaning, best first."""
-        return await self._read(group, lambda graphiti: search_entities(graphiti, group, text, limit=limit))
+        if not text.strip():
+            return []
+
+        async def search() -> list[Entity]:
+            """Embed the text, and search with it."""
+            [vector] = await self._embedder.embed([text.replace("\n", " ")])
+            return await search_entities(self._database, group, vector, limit=limit)
+
+        return await self._read(group, search)
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query and return its rows, with times as ISO strings in UTC.
@@ -192,12 +200,12 @@ class GraphitiGraph:
         """Delete a group, including the record of its embedder, and return the number of its facts."""
         counts = await self.cypher(group, queries.COUNT_FACTS)
         await self._run(lambda: self._database.drop(group))
-        self._readers.pop(group, None)
+        self._checked_groups.discard(group)
         return sum(row["facts"] for row in counts)
 
     async def reconnect(self) -> None:
         """Forget all that is known about the database, after it was replaced by an empty one."""
-        self._readers.clear()
+        self._checked_groups.clear()
         await self._database.reconnect()
 
     async def compact(self) -> bool:
@@ -210,15 +218,12 @@ class GraphitiGraph:
 
     async def open_graphiti(self, group: str) -> Graphiti:
         """Return a `Graphiti` instance for a group, without an LLM. It shares this graph's connections."""
-        return self._build_graphiti(await self._database.get_driver(validate_group(group)))
-
-    def _build_graphiti(self, driver: GraphDriver) -> Graphiti:
-        """Build a `Graphiti` on the driver, with this graph's embedder and without an LLM or reranker."""
         return Graphiti(
-            graph_driver=driver,
-            llm_client=DisabledLlm(),
+            await self._database.get_driver(validate_group(group)),
+            llm_runtime=DISABLED_LLM,
             embedder=GraphitiEmbedder(self._embedder),
             cross_encoder=DisabledReranker(),
+            concurrent_ingestion=None,  # its state store would keep texts where no erasure reaches
         )
 
     async def _run[T](self, operation: Callable[[], Awaitable[T]]) -> T:
@@ -245,22 +250,19 @@ class GraphitiGraph:
         ):
             return await operation()
 
-    async def _read[T](self, group: str, operation: Callable[[Graphiti], Awaitable[list[T]]]) -> list[T]:
-        """Run an operation with a group's cached `Graphiti`. A group that was never written gives an empty list.
+    async def _read[T](self, group: str, operation: Callable[[], Awaitable[list[T]]]) -> list[T]:
+        """Run an operation on a group. A group that was never written gives an empty list.
 
         Such a group has no indices to search.
         """
 
         async def read() -> list[T]:
-            """Run the operation, first building and caching the group's `Graphiti`. Return [] for an unknown group."""
-            if (graphiti := self._readers.get(group)) is None:
+            """Run the operation, checking the group on first use."""
+            if group not in self._checked_groups:
                 if not await self._check_group(validate_group(group)):
                     return []
-                driver = copy.copy(await self._database.get_driver(group))
-                driver.search_interface = SearchQueries(group=group, read=self._database.read)
-                graphiti = self._build_graphiti(driver)
-                self._readers[group] = graphiti
-            return await operation(graphiti)
+                self._checked_groups.add(group)
+            return await operation()
 
         return await self._run(read)
 

@@ -263,7 +263,7 @@ async def test_invalid_group_name_is_rejected(graph: GraphitiGraph) -> None:
 async def test_default_graphiti_search_works_without_llm(graph: GraphitiGraph) -> None:
     await graph.put_facts([make_fact("LIKES", about, day(3)) for about in ("opera", "tent camping", "jazz")])
     found = await (await graph.open_graphiti("person-ana")).search("tent camping", group_ids=["person-ana"])
-    assert found[0].fact == "Ana likes tent camping"
+    assert found.edges[0].fact == "Ana likes tent camping"
 
 
 async def test_llm_call_by_graphiti_fails(graph: GraphitiGraph) -> None:
