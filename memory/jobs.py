@@ -263,6 +263,6 @@ async def migrate_queue(connection: AsyncConnection[Any]) -> None:
         await connection.execute((sql_folder / "schema.sql").read_bytes())
     for file in sorted((sql_folder / "migrations").glob("*.sql")):
         if file.name not in applied:
-            if applied:
-                await connection.execute(file.read_bytes())
+            if applied:  # A transaction cannot build an index concurrently, and no job runs during an upgrade.
+                await connection.execute(file.read_bytes().replace(b"INDEX CONCURRENTLY", b"INDEX"))
             await connection.execute("INSERT INTO queue_migration VALUES (%s)", [file.name])
