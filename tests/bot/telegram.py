@@ -24,6 +24,11 @@ BOT = {"id": 4242, "is_bot": True, "first_name": "Parley", "username": "parley_b
 MAX_DOWNLOAD = 20 << 20
 
 _GIFTS = ("unlimited_gifts", "limited_gifts", "unique_gifts", "premium_subscription", "gifts_from_channels")
+_BOT_FEATURES = (
+    "supports_guest_queries supports_inline_queries needs_inline_query_location can_connect_to_business "
+    "has_main_web_app has_topics_enabled allows_users_to_create_topics has_topic_sidebar can_manage_bots "
+    "supports_join_request_queries"
+)
 _ADMIN_RIGHTS = (
     "can_be_edited is_anonymous can_manage_chat can_delete_messages can_manage_video_chats can_restrict_members "
     "can_promote_members can_change_info can_invite_users can_post_stories can_edit_stories can_delete_stories "
@@ -231,7 +236,8 @@ class TelegramNetwork:
             raise BotApiError("Too Many Requests: retry after 1", 429, retry_after=1)
         match method:
             case "getMe":
-                return {**BOT, "can_read_all_group_messages": not self.has_privacy_mode}
+                features = dict.fromkeys(_BOT_FEATURES.split(), False) | {"can_join_groups": True}
+                return {**BOT, **features, "can_read_all_group_messages": not self.has_privacy_mode}
             case "getChat":
                 details = {"accent_color_id": 0, "max_reaction_count": 11}
                 return {**self._get_chat(fields).wire, **details, "accepted_gift_types": dict.fromkeys(_GIFTS, False)}
