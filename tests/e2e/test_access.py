@@ -182,7 +182,7 @@ async def test_no_entry_point_lets_a_member_cancel_anothers_room(
 
 def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, club: dict[str, str]) -> None:
     answer = signed_in(BEN).http.patch(f"/rooms/{club['room_id']}", json={"lists": DINNER})
-    assert (answer.status_code, "opened" in answer.text) == (403, True)
+    assert (answer.status_code, "whoever asked" in answer.text) == (403, True)
 
 
 @pytest.mark.usefixtures("club")
