@@ -24,7 +24,7 @@ _STILL_COUNTS = {
     "agreed": "This earlier version has come back, and your agreement to it counts again.",
 }
 _RECEIPTS = {
-    "vetoed": "You said “Not possible for me”, so nothing is adopted. To agree or leave it to your twin lifts that.",
+    "vetoed": "You said “Not possible for me”, so nothing is adopted until you agree or leave it to your twin.",
     "objected": "You have objected.",
     "agreed": "You have agreed.",
     "delegated": "You have left this to your twin. It abstains if it does not know your view.",

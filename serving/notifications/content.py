@@ -44,8 +44,8 @@ _PROJECT_WORDS = {
     ),
 }
 _ABOUT_DIGEST = (
-    "Your twin agreed to this for you, so you were not asked. You can object within a week of reading this. "
-    "If it stays unread for a week, your twin asks you about everything."
+    "Your twin agreed for you, so you were not asked. You can object within a week of reading this. "
+    "If you leave it unread for a week, your twin stops agreeing for you until you have read it."
 )
 _IF_UNEXPECTED = "If it was not you, ask the operator, and choose “Sign out everywhere else” on your account page."
 _ACCOUNT_WORDS = {

@@ -20,7 +20,7 @@ export function renderSummary({ understanding, timezone }) {
     ".stack.understood",
     renderUnused(understanding.unused),
     lists.map((listed) => renderList(listed, timezone, visible)),
-    period && !hasDays && renderPart("Period", formatDays(period)),
+    period && !hasDays && renderPart("Dates considered", formatDays(period)),
     notes.length > 0 && h("div", fold(notes, MAX_NOTES, undefined, "ul")),
   );
 }

@@ -94,7 +94,7 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
     tick(
       "veto",
       "Not possible for me",
-      "Then neither this nor a revision is adopted until you agree or leave it to your twin.",
+      "Nothing is adopted until you agree or leave it to your twin. The others see that somebody said this, and may guess who.",
     ),
   ];
 }

@@ -14,7 +14,7 @@ export const describeHits = ({ hits, predictions }) => `Right ${hits} of ${plura
 export function describeSureness({ proposals: { least_sure, sure, right } }) {
   const record = sure
     ? `Your twin was sure of ${pluralise(sure, "proposal")} that you then answered, and right about ${right}.`
-    : "You have not yet answered a proposal of which your twin was sure.";
+    : "There is no record yet of how often your twin is right when it is sure.";
   return `${record} “Sure” means at least ${least_sure}\u00a0% sure that you would not mind.`;
 }
 

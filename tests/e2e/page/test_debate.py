@@ -248,7 +248,7 @@ def test_a_twin_against_offers_its_objection_in_private(
     tab.type("What should change?", "I will not sing.")
     tab.page.get_by_label("Not possible for me").check()
     tab.press("Send my objection")
-    expect(tab.record).to_contain_text("You said “Not possible for me”, so nothing is adopted.")
+    expect(tab.record).to_contain_text("You said “Not possible for me”, so nothing is adopted until")
 
     tab.continue_as(emil, f"rooms/{room}")
     expect(tab.record).to_contain_text("This is not possible for somebody.")

@@ -24,7 +24,7 @@ def test_from_the_choice_to_the_plan(server: RunningServer, client: ApiClient, l
     tab.open_as(ana, f"{server.url}/#/sharing/settlers")
     expect(tab.page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.page.get_by_role("radio", name=SETTLE).check()
-    tab.expect_text("You have not yet answered a proposal of which your twin was sure.")
+    tab.expect_text("There is no record yet of how often your twin is right when it is sure.")
     tab.check_layout("settling-choice")
     tab.press("Continue")
     tab.expect_text("Saved.")
