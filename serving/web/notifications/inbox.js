@@ -128,18 +128,20 @@ async function loadProposed(me, notifications) {
 
 /**
  * A proposal in full, so that the reader can answer without opening its room.
- * An answer redraws only this card, since the reader may already be busy with the next.
+ * An answered card stays in its place. Otherwise another would move under the finger, and a second tap agree to that.
  * @param {Session} me @param {Api.RoomState & { debate: Answerable }} room @returns {HTMLElement}
  */
 function renderProposed(me, room) {
   const { room_id, title, debate } = room;
   const { card } = debate;
   const reload = async () => {
-    element.hidden = true;
+    fill(response, h("p.answered", { role: "status" }, "You have answered."));
     const [latest] = await Promise.all([loadRoom(me, room_id), markRead(me, { room_id })]);
-    element.replaceWith(...keepUnanswered([latest]).map((revised) => renderProposed(me, revised)));
+    const [unanswered] = keepUnanswered([latest]);
+    if (unanswered) element.replaceWith(renderProposed(me, unanswered));
     refreshBadge();
   };
+  const response = h(".stack", renderResponse(room, me.uid, reload));
   const element = h(
     ".card.stack.question.notice.proposal-card",
     { role: "group", "aria-label": `Proposal: ${title}` },
@@ -151,7 +153,7 @@ function renderProposed(me, room) {
     card.notice && h("p.standing.fair", card.notice),
     renderCautions(card, debate.you),
     renderProposal(card, debate.proposal),
-    renderResponse(room, me.uid, reload),
+    response,
     renderOwnNotice(debate.you),
   );
   return element;

@@ -122,7 +122,8 @@ def test_a_whole_negotiation_on_a_phone(
     tab.type("What should change?", "Deleting needs a deadline.")
     tab.check_layout("objection")
     tab.press("Send my objection")
-    expect(card).to_have_count(0)
+    expect(card).to_contain_text("You have answered.")  # It stays, so that no other card moves under the finger.
+    expect(card.get_by_role("button", name="Agree")).to_have_count(0)
 
     tab.continue_as(ana, f"rooms/{room}")
     expect(messages.filter(has_text="Deleting needs a deadline.")).to_contain_class("beneath")
