@@ -39,7 +39,7 @@ from parley.rooms.verdicts import LimitKind, Verdict
 
 _UNDECIDED = {
     "all_vetoed": "No proposal was possible for everybody.",
-    "none_acceptable": "No more were for the proposal than against it.",
+    "none_acceptable": "The proposal had no majority.",
     "no_opinion": "Nobody was known to be for the proposal.",
     "no_options": "No proposal passed the twins' check.",
     "outdated": "The proposal's time had passed, or it or the lines of the plan that it ends had changed.",

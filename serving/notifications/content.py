@@ -73,7 +73,7 @@ _ACCEPT = "No time suits everybody. You can accept the best attended one, or off
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
 _MAY_CHALLENGE = (
     "You did not answer in person, so you can challenge this: within a week of reading this notice, "
-    "and before its first meeting."
+    "and before any meeting that it sets."
 )
 _MAX_CARD_LINES = 8
 _MAX_QUESTION_CHARS = 300

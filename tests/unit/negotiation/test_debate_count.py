@@ -99,7 +99,7 @@ async def test_an_objector_counts_against_a_later_version_until_they_answer_agai
 
     state = await room.show()
     assert state.winner is None
-    assert state.record.headline.startswith("Nothing was decided. No more were for the proposal than against it.")
+    assert state.record.headline.startswith("Nothing was decided. The proposal had no majority.")
 
 
 async def test_a_change_of_mind_counts_each_time():
