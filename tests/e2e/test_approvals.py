@@ -223,7 +223,7 @@ def test_the_example_is_a_coding_agents_day(
         ("undo", example.SORT),
         ("go", example.RESORT),
     ]
-    assert [line.replace("\\", "") for line in re.findall(r"^- (.*)", plan, re.MULTILINE)] == [
+    assert [line.replace("\\", "") for line in re.findall(r"^(?:-|###) (.*)", plan, re.MULTILINE)] == [
         example.RENAME,
         example.RESORT,  # What twins alone settled is listed apart.
     ]
