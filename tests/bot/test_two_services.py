@@ -61,7 +61,7 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     of_ana, of_ben = join(ana, group), join(ben, group)
     [project] = both.api.get_me().projects
     cleo.say(group, f"/link {project}")
-    see(cleo, group, "can add 1001 to PARLEY_BOT__SECOND__ADMINS")
+    see(cleo, group, "add 1001 to PARLEY_BOT__SECOND__ADMINS")
     ana_again.say(group, f"/link {project}")
     see(ana_again, group, "first send me /account CODE")
     of_ana_again = ana_again.open_direct()

@@ -27,7 +27,7 @@ class IdentityProvider(HttpServer):
     def token(self, subject: str, audience: str = "parley") -> str:
         now = time.time()
         claims = {"iss": self.base_url, "aud": audience, "sub": subject, "iat": now, "exp": int(now) + 3600}
-        return jwt.encode(claims, self._key, "ES256", {"kid": "one"})
+        return jwt.encode(claims, jwt.Key.load(self._key, "ES256"), "ES256", {"kid": "one"})
 
     def _answer(self, request: Request) -> Answer | None:
         match request.path:

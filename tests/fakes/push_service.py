@@ -83,7 +83,7 @@ class PushService:
 
         [(token, key)] = re.findall(r"^vapid t=([\w.-]+), ?k=([\w-]+)$", headers["authorization"])
         signer = load_point(base64.urlsafe_b64decode(f"{key}="))
-        claims = jwt.decode(token, signer, ["ES256"], audience=self._server.base_url)
+        claims = jwt.decode(token, jwt.Key.load(signer, "ES256"), ["ES256"], audience=self._server.base_url)
         assert claims["exp"] < time.time() + 86_400
         assert re.match(r"(mailto:\S+@|https://)[\w-]+\.[\w.-]+", claims["sub"])
         return key

@@ -30,6 +30,10 @@ DISCOVERY = "/.well-known/openid-configuration"
 APP = "https://app.example"
 
 
+def sign(claims: dict[str, Any], key: Any, algorithm: str, header: dict[str, Any] | None = None) -> str:
+    return jwt.encode(claims, key and jwt.Key.load(key, algorithm), algorithm, header)
+
+
 @dataclass
 class Issuer:
     url: str = ""
@@ -58,7 +62,7 @@ class Issuer:
         return {name: value for name, value in (usual | others).items() if value is not None}
 
     def token(self, key: str = "old", **claims: Any) -> str:
-        return jwt.encode(self.claims(**claims), KEYS[key], "RS256", {"kid": key})
+        return sign(self.claims(**claims), KEYS[key], "RS256", {"kid": key})
 
 
 @pytest.fixture
@@ -117,7 +121,7 @@ async def test_invalid_tokens_are_rejected(issuer: Issuer, verifier: TokenVerifi
     wrong = [{"aud": "other"}, {"iss": "https://evil.example/"}, {"exp": 1}, {"exp": None}, {"sub": None}, {"sub": ""}]
     forged = [(None, "none"), ("a shared secret" * 4, "HS256"), (KEYS["new"], "RS256")]
     tokens = [issuer.token(**claims) for claims in wrong] + ["", "a.b.c", issue_local_token(tmp_path, "ana")]
-    tokens += [jwt.encode(issuer.claims(), key, algorithm, {"kid": "old"}) for key, algorithm in forged]
+    tokens += [sign(issuer.claims(), key, algorithm, {"kid": "old"}) for key, algorithm in forged]
     assert [await verify_status(verifier, token) for token in (issuer.token(), *tokens)] == [200] + [401] * len(tokens)
 
 
@@ -159,7 +163,7 @@ async def test_a_key_that_is_now_only_for_encryption_is_dropped(issuer: Issuer, 
 
 async def test_invented_key_ids_share_one_fetch(issuer: Issuer, tmp_path: Path) -> None:
     verifier = TokenVerifier(AuthSettings(issuer=issuer.url), tmp_path)
-    tokens = [jwt.encode(issuer.claims(), KEYS["new"], "RS256", {"kid": str(number)}) for number in range(5)]
+    tokens = [sign(issuer.claims(), KEYS["new"], "RS256", {"kid": str(number)}) for number in range(5)]
     assert await asyncio.gather(*(verify_status(verifier, token) for token in tokens)) == [401] * 5
     assert issuer.key_fetches == 1
 
@@ -174,7 +178,7 @@ async def test_a_missing_or_wrong_claim_is_rejected(
 
 
 async def test_a_key_serves_one_algorithm(issuer: Issuer, verifier: TokenVerifier) -> None:
-    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "PS256", {"kid": "old"})) == 401
+    assert await verify_status(verifier, sign(issuer.claims(), KEYS["old"], "PS256", {"kid": "old"})) == 401
 
 
 async def test_malformed_headers_are_rejected(verifier: TokenVerifier, tmp_path: Path) -> None:
@@ -190,7 +194,7 @@ async def test_malformed_headers_are_rejected(verifier: TokenVerifier, tmp_path:
 async def test_long_headers_and_unusable_keys_do_no_harm(issuer: Issuer, verifier: TokenVerifier) -> None:
     issuer.other_keys = [{"kty": "EC", "crv": "BP-256", "x": "AA", "y": "AA"}, {"kty": "RSA"}, None]
     header = {"kid": "old", "x5c": ["A" * 2_000], "tenant": "acme"}
-    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "RS256", header)) == 200
+    assert await verify_status(verifier, sign(issuer.claims(), KEYS["old"], "RS256", header)) == 200
 
 
 async def test_a_key_may_have_plain_base64_and_null_members(issuer: Issuer, verifier: TokenVerifier) -> None:
@@ -205,7 +209,7 @@ async def test_a_key_may_have_plain_base64_and_null_members(issuer: Issuer, veri
 async def test_an_issuer_needs_no_discovery_and_no_key_ids(issuer: Issuer, verifier: TokenVerifier) -> None:
     published = json.dumps({"keys": [RSAAlgorithm.to_jwk(KEYS["old"].public_key(), as_dict=True)]})
     issuer.overrides = {DISCOVERY: Answer(404), "/.well-known/jwks.json": Answer(200, published.encode())}
-    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "RS256")) == 200
+    assert await verify_status(verifier, sign(issuer.claims(), KEYS["old"], "RS256")) == 200
 
 
 async def test_the_issuer_may_be_set_without_its_final_slash(issuer: Issuer, tmp_path: Path) -> None:
@@ -215,7 +219,7 @@ async def test_the_issuer_may_be_set_without_its_final_slash(issuer: Issuer, tmp
 
 async def test_a_local_token_of_an_earlier_version_stays_valid(tmp_path: Path) -> None:
     claims = {"iss": "local", "aud": "local", "sub": "ana", "iat": time.time(), "exp": int(time.time()) + 3600}
-    token = jwt.encode(claims, load_local_key(tmp_path), "HS256")
+    token = sign(claims, load_local_key(tmp_path), "HS256")
     assert await verify_status(TokenVerifier(AuthSettings(issuer="local"), tmp_path), token) == 200
 
 
