@@ -36,7 +36,7 @@ _SETTINGS = {
     "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
     "INGESTION__VALUES_DELAY_S": "86400",  # or its job would count for whichever visit comes a minute later
     "SERVE__RATE_LIMIT_SCALE": "1000",
-    "CALENDARS__NETWORKS": "127.0.0.0/8",
+    "CONNECTORS__ICAL__NETWORKS": "127.0.0.0/8",
     "WEBHOOKS__NETWORKS": "127.0.0.0/8",
 }
 _CALENDAR = b"""BEGIN:VCALENDAR
