@@ -176,7 +176,7 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_can_be_read(diners: 
     flush_tables(diners.server)
     assert search_files(diners.server.state, *markers).keys() == set(markers)
 
-    assert "adopted" in str(ana.http.delete(path).raise_for_status().json()["remains"])
+    assert "stays in the plan" in str(ana.http.delete(path).raise_for_status().json()["remains"])
 
     ben.wait_for_projections()
     assert search_files(diners.server.state, *markers) == {}
