@@ -62,7 +62,7 @@ def _spread_replicas(replicas: int) -> dict[str, Any]:
     return {"max_replicas_per_node": math.ceil(replicas / nodes)} if nodes > 1 else {}
 
 
-def app(_: dict[str, str]) -> Application:
+def app(_: dict[str, str]) -> Any:  # Ray evaluates this signature, and `Application` is not imported.
     """Build the application for `serve run`. Its arguments are ignored: settings come from the environment."""
     return build(load_settings())
 

@@ -4,9 +4,10 @@ import ast
 import inspect
 import sys
 import sysconfig
+from annotationlib import Format
 from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 from hashlib import sha256
 from importlib import import_module, invalidate_caches
 from pathlib import Path
@@ -20,6 +21,7 @@ from parley.errors import LlmError
 from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 
+_read_signature = partial(inspect.signature, annotation_format=Format.STRING)  # Its types may not be imported.
 _INSTALLED = {Path(folder).resolve() for folder in sysconfig.get_paths().values()}
 _PARLEY_PACKAGES = {
     "actors",
@@ -73,7 +75,7 @@ class Plugin(Value):
         """
         target = self.load()
         try:
-            inspect.signature(target).bind(*range(arguments), **self._select_keywords(dict.fromkeys(offered)))
+            _read_signature(target).bind(*range(arguments), **self._select_keywords(dict.fromkeys(offered)))
         except TypeError as cause:
             raise PluginError(f"{self.use} does not fit: {cause}. {usage}") from cause
 
@@ -89,7 +91,7 @@ class Plugin(Value):
 
     def _select_keywords(self, offered: Mapping[str, object]) -> dict[str, object]:
         """Return the plugin's configured parameters, and those of `offered` that its signature names."""
-        wanted = {name: value for name, value in offered.items() if name in inspect.signature(self.load()).parameters}
+        wanted = {name: value for name, value in offered.items() if name in _read_signature(self.load()).parameters}
         return wanted | (self.model_extra or {})
 
     @contextmanager
