@@ -21,10 +21,10 @@ assert not {"pytest", "hypothesis", "playwright", "tests", "evals"} & sys.module
 
 FAILING_CONTRACT = """
 from types import SimpleNamespace
-from parley.testing.bot.journey import _read_file
+from parley.testing.parsers import check_document
 
 def test_file():
-    _read_file(SimpleNamespace(file=None))
+    check_document(SimpleNamespace(text="Leek" + chr(0)), b"")
 """
 
 
@@ -42,4 +42,4 @@ def test_the_examples_need_no_test_tool_and_ignore_the_users_own_llm(tmp_path: P
 def test_a_failed_assertion_of_a_contract_shows_its_values(tmp_path: Path) -> None:
     (tmp_path / "test_plugin.py").write_text(FAILING_CONTRACT)
     result = run_python(tmp_path, "-m", "pytest", PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
-    assert "where None = namespace(file=None).file" in result.stdout
+    assert r"assert b'\x00' not in b'Leek\x00'" in result.stdout
