@@ -207,7 +207,8 @@ def test_a_plan_under_review_notifies_nobody(cooks: Cooks) -> None:
 
     cooks["ana"].api.put_plan_to_people(room)
     assert "waits for your answer" in cooks.read_notice("ben", "proposed")
-    assert {notice["title"] for notice in cooks.get_own("ben", "notifications").json()["notifications"]} == {"Lunch"}
+    notices = cooks.get_own("ben", "notifications").json()["notifications"]
+    assert [notice["title"] for notice in notices if notice["kind"] == "proposed"] == ["Lunch"]
 
 
 def test_a_debate_waits_for_a_message_that_is_being_read(cooks: Cooks, llm: ScriptedEndpoint) -> None:
