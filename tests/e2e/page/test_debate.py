@@ -350,7 +350,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     tab.check_layout("objection-holds")
     heading = tab.page.get_by_role("heading", name="Inbox").element_handle()
     tab.press("Agree")
-    expect(card).to_have_count(0)
+    expect(card).to_contain_text("You have answered.")
     assert heading.evaluate("heading => heading.isConnected"), "the rest of the inbox stays usable"
 
     client.api.agree(room, ana, proposal=client.room(room)["debate"]["proposal"]["id"])
