@@ -21,7 +21,7 @@ the library. With an LLM, its `jobs` are `LlmTwinJobs` in `actors/hosting/jobs.p
 import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
-from dataclasses import replace
+from copy import replace
 from functools import partial
 from typing import Self
 
@@ -77,7 +77,7 @@ class _JustRestricted(VoteError):
 
 def _drop_reasons(check: TwinVerdicts) -> TwinVerdicts:
     """Return the verdicts without their `reason` sentences, which are private and must not reach a room."""
-    return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
+    return replace(check, verdicts=[replace(verdict, reason="") for verdict in check.verdicts])
 
 
 def _find_widest_policy(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
@@ -206,7 +206,7 @@ class Twin:
             else:
                 answer, changes = await self._chat.answer(message, search, stopwatch)
         recorded = await self.memory.recorder.report(str(message.id))
-        answer = answer.replace(cost=sum(costs, recorded.cost))
+        answer = replace(answer, cost=sum(costs, recorded.cost))
 
         answered = build_answer_event(message, answer, self._dependencies.clock.now())
         if changes:
@@ -457,7 +457,7 @@ class Twin:
             digest = self._digest_unsaid_limits(policy, question)
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, question.text)
             opening = await self._build_speaker(policy, question).write_position(mode)
-        return opening.replace(importing=importing, limits_digest=digest)
+        return replace(opening, importing=importing, limits_digest=digest)
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
         """Return the twin's reply, if any, to another participant in a debate.
@@ -500,11 +500,11 @@ class Twin:
 
             unmet = {id for verdict in verdicts for id in verdict.limits}
             checked = sorted(limit.id for limit in policy.profile.limits if limit.id in unmet)
-            await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
+            await self._log_disclosure(replace(self._build_disclosure(question), checked=checked))
 
-        check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
+        check = replace(_drop_reasons(response.check), limits_version=version, limits_digest=digest)
         settles = check.settles and not await self._must_pause_agreeing()
-        return response.replace(check=check.replace(may_speak=policy.mode != "only_vote", settles=settles))
+        return replace(response, check=replace(check, may_speak=policy.mode != "only_vote", settles=settles))
 
     async def _must_pause_agreeing(self) -> bool:
         """Return whether the twin must pause agreeing to proposals on its person's behalf.
@@ -545,12 +545,13 @@ class Twin:
 
         response = await self._judge.judge(policy, question, draft)
         has_unread = policy.whole.has_unread or bool(reading.unread)
-        check = response.check.replace(
+        check = replace(
+            response.check,
             has_unread=has_unread and await self.may_need_unread(question, draft),
             is_reading=reading.is_running,
             awaits_text=reading.is_running and (reading.is_awaited or not reading.is_long),
         )
-        return response.replace(check=check)
+        return replace(response, check=check)
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -642,7 +643,7 @@ class Twin:
         When this hash changes, the twin's confidential note to the mediator is out of date. The mediator reads the
         room's messages anyway, so a limit stated there needs no new note.
         """
-        unsaid = policy.whole.replace(entries=policy.drop_said(policy.whole.entries, question.messages))
+        unsaid = replace(policy.whole, entries=policy.drop_said(policy.whole.entries, question.messages))
         return digest_stated_limits(unsaid, self._fold.state.forgotten_answers)
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
@@ -714,7 +715,8 @@ class Twin:
         """
         event = Explained(project=question.project, room=question.room, explanations=explanations)
         if explanations:
-            event = event.replace(
+            event = replace(
+                event,
                 messages=[message.id for message in question.messages],
                 posts=[post.id for post in policy.conversation],
             )
@@ -749,7 +751,7 @@ class Twin:
         named = set(ids)
         confidential = {entry.id for entry in policy.profile.entries if entry.audience == "mediator"}
         confidential.update(known.evidence_id for known in policy.profile.busy)
-        record = self._build_disclosure(question).replace(named=sorted(named), noted=sorted(named & confidential))
+        record = replace(self._build_disclosure(question), named=sorted(named), noted=sorted(named & confidential))
         await self._log_disclosure(record)
 
         await self.memory.catch_up()

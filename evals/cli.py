@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import redirect_stdout
+from copy import replace
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Annotated, Any, Literal, TextIO
@@ -510,7 +511,7 @@ def my_model(
     known = read_suite()
     suite = {name: known[name] for name in select_choices(only, known)}
     if sample:
-        suite = {name: benchmark.replace(size=benchmark.sample) for name, benchmark in suite.items()}
+        suite = {name: replace(benchmark, size=benchmark.sample) for name, benchmark in suite.items()}
 
     with redirect_stdout(sys.stderr if as_json else sys.stdout):
         results, is_complete = run(suite, data, out, confirmed=yes)

@@ -5,6 +5,7 @@ votes, outcomes, messages and shared documents, with journal IDs as evidence.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from copy import replace
 from datetime import UTC, datetime
 from functools import partial
 from statistics import fmean
@@ -197,7 +198,7 @@ def _build_choice_fact(owner: Entity, evidence_id: str, decision: OwnChoice) -> 
 
     The reason stays out: it can be forgotten apart from the choice.
     """
-    quote = decision.replace(why="").description
+    quote = replace(decision, why="").description
     return Fact(
         group=person_group(owner.key),
         source=owner,

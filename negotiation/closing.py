@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Awaitable, Callable, Collection
+from copy import replace
 from datetime import datetime
 
 from negotiation.debate.schedule import find_next_pass, find_renewal
@@ -69,7 +70,7 @@ async def commit_result(
     if _has_lost_lines(history.get_config(), ending.result, plan):
         ending = RoundEnd(Result(outcome="outdated", turnout=ending.result.turnout), ending.closed_by)
 
-    final = ending.result.replace(questions=list_lasting_questions(ending.result))
+    final = replace(ending.result, questions=list_lasting_questions(ending.result))
     closing = ResultReached(round=number, result=final, closed_by=ending.closed_by, checked_version=history.version)
     related = _build_plan_events(history, ending, members, ledger, now)
     if final.outcome != "failed":

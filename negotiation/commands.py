@@ -5,6 +5,7 @@ Any other submission is its own command. Nothing here reads a store.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from typing import override
 
@@ -80,7 +81,7 @@ class CastVote(RoomCommand):
         ballot.require_poll()
         accepted = tuple(option.id for option in ballot.question.options if option.id in self.accepted)
         if self.answers or self.ideas:
-            vote = ballot.read_answers(self.answers, self.ideas).replace(accepted=accepted)
+            vote = replace(ballot.read_answers(self.answers, self.ideas), accepted=accepted)
         elif accepted:
             return RoomInput(LeftToTwin(person=self.person, options=accepted))
         else:

@@ -1,6 +1,7 @@
 """Validate a request for a room, and build its configuration."""
 
 from collections.abc import Mapping
+from copy import replace
 from datetime import datetime
 from math import ceil
 from typing import override
@@ -99,7 +100,7 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
     """
     parse_request = make_parse_request(request, environment)
     optional = () if request.by_planner else tuple(sorted({*request.optional, *parsed.optional}))
-    request = request.replace(optional=optional, wait_for_people=request.asks_to_wait)
+    request = replace(request, optional=optional, wait_for_people=request.asks_to_wait)
     check_deadline(request.closes_at, environment.asked_at)
 
     question = _build_question(request, environment, parse_request, parsed)
@@ -120,13 +121,13 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
         unused=parsed.unused,
         by_planner=request.by_planner,
     )
-    config = config.replace(mode=choose_mode(request.mode, config))
+    config = replace(config, mode=choose_mode(request.mode, config))
     if not config.has_debate:
-        config = _complete_poll(config).replace(wait_for_people=config.wait_for_people or config.by_planner)
+        config = replace(_complete_poll(config), wait_for_people=config.wait_for_people or config.by_planner)
 
     if request.seed is not None:
         return config
-    return config.replace(seed=int(config.hash[:12], 16))
+    return replace(config, seed=int(config.hash[:12], 16))
 
 
 def choose_mode(requested: Mode | None, config: RoomConfig) -> Mode:
@@ -152,7 +153,7 @@ def _complete_poll(config: RoomConfig) -> RoomConfig:
         unused += (f"the budget of {question.budget.description}, for options without a price",)
     if question.hours and any(task.hours is None for option in question.options for task in option.facts.tasks):
         unused += ("the limits on hours, for tasks without hours",)
-    return config.replace(question=question.replace(lists=lists), unused=unused)
+    return replace(config, question=replace(question, lists=lists), unused=unused)
 
 
 def _build_question(
@@ -187,7 +188,7 @@ def _build_question(
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:
     """Override the parsed rules with those given. Raises RequestError if the limits on tasks contradict each other."""
-    rules = parsed.replace(**given.model_dump(exclude_unset=True, exclude_none=True)) if given else parsed
+    rules = replace(parsed, **given.model_dump(exclude_unset=True, exclude_none=True)) if given else parsed
     if rules.max_tasks_each and (rules.min_tasks_each or 0) > rules.max_tasks_each:
         raise RequestError("min_tasks_each is more than max_tasks_each", what_to_do="change one of them in `rules`")
     return rules

@@ -4,6 +4,7 @@ An edited option is a new one, so no vote reaches an option that its person has 
 """
 
 from collections.abc import Sequence
+from copy import replace
 
 from negotiation.questions.checks import prepare_lists
 from negotiation.questions.interface import ParseRequest, QuestionParser
@@ -49,7 +50,7 @@ def _keep_unchanged(given: ListRequest, current: Sequence[OptionList]) -> ListRe
     for option in given.list_options():
         if option.text in known:
             facts = option.to_option(known[option.text]).facts
-            option = option.replace(facts=Facts(**dict(facts)))
+            option = replace(option, facts=Facts(**dict(facts)))
         options.append(option)
 
     kept = listed.model_dump(exclude={"options"}) if listed else {}

@@ -1,7 +1,7 @@
 """A room's record and headline, whether it is a debate or a poll."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import replace
+from copy import replace
 from string import digits
 from zoneinfo import ZoneInfo
 
@@ -58,7 +58,7 @@ def describe_for_person(
     """
     facts = winner.facts
     missed = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person in absent.get(n, ())]
-    own = facts.replace(meetings=[meeting for meeting in facts.meetings if meeting not in missed])
+    own = replace(facts, meetings=[meeting for meeting in facts.meetings if meeting not in missed])
     return describe_own_facts(question, own.select(person), zone, person)
 
 

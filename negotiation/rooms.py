@@ -15,6 +15,7 @@ import logging
 import sys
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
+from copy import replace
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -118,7 +119,7 @@ class Rooms:
         """
         events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
         if plan:
-            events.append(events[0].replace(key="submission:plan", event=Submitted(submission=plan)))
+            events.append(replace(events[0], key="submission:plan", event=Submitted(submission=plan)))
         stored = await (commit or self._append)(events)
         await self._start(config.question.room)
         return stored[0].narrow(RoomOpened).event.config

@@ -1,5 +1,6 @@
 """Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
 
+from copy import replace
 from datetime import datetime
 from functools import partial
 
@@ -22,7 +23,7 @@ _MAX_OPTIONS = 32
 
 def add_summary(event: ResultReached, history: RoomHistory, now: datetime) -> ResultReached:
     """Return the event that ends the current round, with the summary of the room as it leaves it."""
-    return event.replace(summary=summarise_room(history.preview_result(event, now)))
+    return replace(event, summary=summarise_room(history.preview_result(event, now)))
 
 
 def summarise_room(history: RoomHistory) -> Summary:
@@ -95,7 +96,7 @@ def count_answers(history: RoomHistory) -> Turnout | None:
     counted = history.last_count.result and history.last_count.result.turnout
     latest = count.count_turnout(Debate(history), config.question.participants)
     if counted and latest:  # Only a count knows who still has access.
-        return latest.replace(expected=counted.expected and max(counted.expected, latest.answered))
+        return replace(latest, expected=counted.expected and max(counted.expected, latest.answered))
     return latest
 
 

@@ -1,6 +1,7 @@
 """A room's state and events for one reader. Whatever shows anything of a room goes through `RoomView`."""
 
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import datetime
 from functools import cached_property
 from typing import Literal
@@ -342,7 +343,7 @@ class RoomView:
 
         poll = PollView(self._history, self.reader)
         offers = [poll.publish_attendance(offer, round) for offer in result.best_attended]
-        return public.replace(ruled_out=poll.list_ruled_out(round), best_attended=offers)
+        return replace(public, ruled_out=poll.list_ruled_out(round), best_attended=offers)
 
     def _publish_pending(self, result: Result) -> tuple[PublicPendingCheck, ...]:
         """Return what keeps a result provisional, naming only the reader and, unless it is secret, absent twins.
@@ -360,8 +361,8 @@ class RoomView:
         """Return a configuration as the reader may see it. A guest gets nothing of the project."""
         if not self.reader.is_guest:
             return config
-        question = config.question.replace(context=(), description="", project_context=ProjectContext())
-        return config.replace(question=question)
+        question = replace(config.question, context=(), description="", project_context=ProjectContext())
+        return replace(config, question=question)
 
     def _find_response(self, debate: PublicDebate | None) -> tuple[PersonResponse, bool]:
         """Return the reader's answer, and whether they have given one that no longer holds."""

@@ -6,6 +6,7 @@ occasion passes. Each entry commits together with what it books or frees of peop
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import get_args
 
@@ -52,7 +53,7 @@ class Ledger:
         passed = [id for id, end in self._passes_at.items() if end <= now]
         if self._last_read is None or self._last_read[0] != passed:
             lines = self._lines | {
-                id: self._lines[id].replace(state="past", left_at=self._passes_at[id]) for id in passed
+                id: replace(self._lines[id], state="past", left_at=self._passes_at[id]) for id in passed
             }
             decisions = [_update_decision(decision, lines) for decision in self._decisions.values() if decision.lines]
             self._last_read = passed, ProjectPlan(decisions=tuple(reversed(decisions)), names=self._names)
@@ -70,7 +71,7 @@ class Ledger:
             key: The entry's idempotency key.
             checked: For an adoption, each person's `TwinVerdicts.booking_version`.
         """
-        entry = entry.replace(checked_version=self.version)
+        entry = replace(entry, checked_version=self.version)
         new = NewEvent(stream=project_address(self.project), key=key, occurred_at=at, event=entry)
         before = self.read(at)
         stored = new.to_stored(version=self.version + 1, recorded_at=at, transaction_id="")
@@ -88,7 +89,7 @@ class Ledger:
             for person, booking in (wanted | book_decision(self.project, decision)).items():
                 if booking != booked.get(person):
                     version = checked.get(person) if checked and earlier is None else None
-                    event = TimeBooked(booking=booking.replace(checked_version=version))
+                    event = TimeBooked(booking=replace(booking, checked_version=version))
                     name = f"booking:{decision.room_id}:{new.id}"
                     events.append(NewEvent(stream=twin_address(person), key=name, occurred_at=at, event=event))
         return events
@@ -106,30 +107,30 @@ class Ledger:
                 changed = [_release(line, entry.member) for line in self._list_bound(entry)]
             case DecisionChallenged():
                 changed = []
-                self._decisions[entry.decision] = self._decisions[entry.decision].replace(challenged_in=entry.room)
+                self._decisions[entry.decision] = replace(self._decisions[entry.decision], challenged_in=entry.room)
 
         for line in changed:
             if line != self._lines.get(line.id):
                 text = _describe_changed(line, self._adopted[line.id], self._names)
-                self._lines[line.id] = line.replace(text=text, version=stored.version, changed_at=stored.occurred_at)
+                self._lines[line.id] = replace(line, text=text, version=stored.version, changed_at=stored.occurred_at)
 
     def _amend(self, entry: PlanAmended, stored: StoredEvent) -> list[PlanLine]:
         """Take in a decision, and return its lines and those that it ends."""
         room = entry.decision.room_id
-        self._decisions[room] = entry.decision.replace(evidence_id=str(stored.id))
+        self._decisions[room] = replace(entry.decision, evidence_id=str(stored.id))
         self._adopted |= {line.id: line for line in entry.decision.lines}
         if entry.settles:
             challenged = self._decisions[entry.settles]
             if entry.decision.agreed and not entry.decision.lines:  # They have agreed to keep its wording.
-                challenged = challenged.replace(agreed=max(challenged.agreed or 0, entry.decision.agreed))
-            self._decisions[entry.settles] = challenged.replace(challengers=(), challenged_in=None)
+                challenged = replace(challenged, agreed=max(challenged.agreed or 0, entry.decision.agreed))
+            self._decisions[entry.settles] = replace(challenged, challengers=(), challenged_in=None)
 
         # Whoever moves a concert, or changes its place, still speaks of that concert.
         ended = [self._lines[id] for id in entry.ends]
         occasions = (self._occasions[line.room_id] for line in ended if line.lifetime == "occasion")
         self._occasions[room] = next(occasions, room)
 
-        history = [line.replace(state="ended", left_at=stored.occurred_at, ended_by=room) for line in ended]
+        history = [replace(line, state="ended", left_at=stored.occurred_at, ended_by=room) for line in ended]
         return [*entry.decision.lines, *history]
 
     def _mark(self, entry: LineMarked, at: datetime) -> list[PlanLine]:
@@ -139,11 +140,11 @@ class Ledger:
         today = at.astimezone(decision.zone).date()
         match entry.mark:
             case "done":
-                line = line.replace(is_offered=line.is_offered and entry.member != line.owner)
+                line = replace(line, is_offered=line.is_offered and entry.member != line.owner)
                 return [_finish(line, self._adopted[line.id], today, at)]
             case "open":  # Its owner may have left while it was done.
                 line = _hand_over(line, None) if line.owner in line.absent else line
-                return [_start_turn(line.replace(state="holds", left_at=None), self._adopted[line.id], -1)]
+                return [_start_turn(replace(line, state="holds", left_at=None), self._adopted[line.id], -1)]
             case "moved":
                 return [_move(line, entry.day or today, today)]
             case "taken":
@@ -200,17 +201,17 @@ def _update_decision(decision: Decision, current: Mapping[str, PlanLine]) -> Dec
     """Return a decision with the `current` state of its lines."""
     lines = [current[line.id] for line in decision.lines]
     is_amended = any(line.state == "ended" for line in lines)
-    return decision.replace(lines=lines, headline="" if is_amended else decision.headline)
+    return replace(decision, lines=lines, headline="" if is_amended else decision.headline)
 
 
 def _finish(line: PlanLine, adopted: PlanLine, today: date, at: datetime) -> PlanLine:
     """Return a task as done or, if it repeats, in its next turn. Turns that were missed are not made up for."""
     if adopted.task and adopted.task.repeats:
         through = max(_start_turn(line, adopted).due or today, today)
-        line = line.replace(done_through=(*line.done_through, through))
+        line = replace(line, done_through=(*line.done_through, through))
         if adopted.task.find_next_due(through):
             return _start_turn(line, adopted)
-    return line.replace(state="done", left_at=at)
+    return replace(line, state="done", left_at=at)
 
 
 def _start_turn(line: PlanLine, adopted: PlanLine, last: int | None = None) -> PlanLine:
@@ -223,14 +224,14 @@ def _start_turn(line: PlanLine, adopted: PlanLine, last: int | None = None) -> P
     days = task.days
     if finished and (due := task.find_next_due(finished[-1])):
         days = Period(start=max(finished[-1] + timedelta(days=1), due - SERIES_HORIZON), end=due)
-    return line.replace(done_through=finished).change_task(days=days)
+    return replace(line, done_through=finished).change_task(days=days)
 
 
 def _move(line: PlanLine, due: date, today: date) -> PlanLine:
     """Return a task with another last day. Whoever moves a task has accepted it."""
     start = line.task.days.start if line.task and line.task.days else today
     days = Period(start=min(max(start, due - SERIES_HORIZON), due), end=due)
-    return line.replace(is_offered=False).change_task(days=days)
+    return replace(line, is_offered=False).change_task(days=days)
 
 
 def _hand_over(line: PlanLine, owner: str | None) -> PlanLine:
@@ -238,17 +239,19 @@ def _hand_over(line: PlanLine, owner: str | None) -> PlanLine:
     meetings = []
     for meeting in line.facts.meetings:
         is_shift = len(meeting.people) == 1
-        meetings.append(meeting.replace(people=[owner]) if is_shift and owner else meeting)
+        meetings.append(replace(meeting, people=[owner]) if is_shift and owner else meeting)
     absent = {*line.absent, *(person for meeting in meetings if len(meeting.people) == 1 for person in meeting.people)}
 
-    line = line.replace(is_offered=False, absent=sorted(absent - {owner}), facts=line.facts.replace(meetings=meetings))
+    line = replace(
+        line, is_offered=False, absent=sorted(absent - {owner}), facts=replace(line.facts, meetings=meetings)
+    )
     return line.change_task(owner=owner)
 
 
 def _release(line: PlanLine, person: str) -> PlanLine:
     """Return a line that asks nothing of a person any more. A task that they have done stays theirs."""
     line = _hand_over(line, None) if line.owner == person and line.state != "done" else line
-    return line.replace(absent=sorted({*line.absent, person}))
+    return replace(line, absent=sorted({*line.absent, person}))
 
 
 def _call_off(line: PlanLine, marked: PlanLine, day: date | None, decision: Decision, at: datetime) -> PlanLine:
@@ -257,10 +260,10 @@ def _call_off(line: PlanLine, marked: PlanLine, day: date | None, decision: Deci
         return line
 
     if day:
-        meetings = [meeting.replace(skips=sorted({*meeting.skips, day})) for meeting in line.facts.meetings]
+        meetings = [replace(meeting, skips=sorted({*meeting.skips, day})) for meeting in line.facts.meetings]
         if any(meeting.list_times(decision.zone) for meeting in meetings):
-            return line.replace(facts=line.facts.replace(meetings=meetings))
-    return line.replace(state="ended", left_at=at)
+            return replace(line, facts=replace(line.facts, meetings=meetings))
+    return replace(line, state="ended", left_at=at)
 
 
 def _describe_changed(line: PlanLine, adopted: PlanLine, names: Mapping[str, str]) -> str:
@@ -315,5 +318,5 @@ def _list_slots(decision: Decision, own: Mapping[str, Facts]) -> tuple[Slot, ...
     for meeting, ids in stated_in.items():
         times = meeting.list_times(decision.zone, decision.decided_at)
         fixed = [time for time in times if time.end - time.start <= MAX_FIXED_PERIOD]
-        slots += [build_slot(time, decision.zone).replace(lines=ids) for time in fixed]
+        slots += [replace(build_slot(time, decision.zone), lines=ids) for time in fixed]
     return tuple(dict.fromkeys(slots))

@@ -9,6 +9,7 @@ mediator's answer. Next, read `parley/rooms/verdicts.py`, for what a twin (one p
 """
 
 from collections.abc import Callable, Collection, Sequence
+from copy import replace
 from datetime import date, datetime, time, timedelta
 from typing import Literal, assert_never
 from zoneinfo import ZoneInfo
@@ -114,7 +115,7 @@ class Meeting(Value):
         skipped = "".join(f", not on {format_day(day)}" for day in self.skips)
         if viewer == zone or is_whole_days:
             return describe_recurrence(series) + skipped
-        rule = describe_recurrence(series.replace(timezone=zone.key, first_day=None))
+        rule = describe_recurrence(replace(series, timezone=zone.key, first_day=None))
         return f"{rule}, first on {first} your time{skipped}"
 
 
@@ -215,7 +216,8 @@ class Facts(Value):
 
         A task without an owner stays, because it may fall to this person.
         """
-        return self.replace(
+        return replace(
+            self,
             meetings=[meeting for meeting in self.meetings if person in (meeting.people or [person])],
             costs=[cost for cost in self.costs if person in (cost.people or [person])],
             tasks=[task for task in self.tasks if task.owner in (person, None)],
@@ -235,7 +237,9 @@ class Facts(Value):
 
     def release_tasks(self, present: Collection[str]) -> Facts:
         """Return a copy in which each task is unassigned if its owner is not among the `present` person IDs."""
-        return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
+        return replace(
+            self, tasks=[task if task.owner in present else replace(task, owner=None) for task in self.tasks]
+        )
 
     def describe(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
         """Return one line of text for each fact, such as "Book the hall: Ana, 2 h", in the order of `list_all`.

@@ -1,6 +1,7 @@
 """A project's plan: the lines that its decisions have added, and what has become of each. `ledger.py` keeps it."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from datetime import date
 from functools import cached_property
 from typing import Literal
@@ -80,7 +81,7 @@ class PlanLine(Value):
 
     def change_task(self, **changes: object) -> PlanLine:
         """Return a copy in which these fields of its task are changed."""
-        return self.replace(facts=self.facts.replace(tasks=[task.replace(**changes) for task in self.facts.tasks]))
+        return replace(self, facts=replace(self.facts, tasks=[replace(task, **changes) for task in self.facts.tasks]))
 
 
 class Decision(Value):
@@ -153,7 +154,7 @@ class Decision(Value):
         """Return what one of its lines asks of a person: one who made it, or who has taken its task since."""
         tasks = line.facts.tasks if line.owner == person else ()
         is_bound = tasks or (person in self.makers and person not in line.absent)
-        return line.facts.select(person).replace(tasks=tasks) if is_bound else Facts()
+        return replace(line.facts.select(person), tasks=tasks) if is_bound else Facts()
 
     def select_meetings(self, line: PlanLine, person: str) -> list[Meeting]:
         """Return the meetings of one of its lines that a person attends. A shift that is only offered is none."""

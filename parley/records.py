@@ -1,7 +1,7 @@
 """Core records: memories, graph facts and the evidence that refers to them."""
 
 from datetime import datetime
-from typing import Any, Literal, NamedTuple, Self
+from typing import Any, Literal, NamedTuple, Self, override
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
@@ -13,8 +13,9 @@ class Value(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    def replace(self, **changes: object) -> Self:
-        """Return a validated copy with these fields changed.
+    @override
+    def __replace__(self, **changes: object) -> Self:
+        """Return a validated copy with these fields changed, for `copy.replace`. Pydantic's own does not validate.
 
         Raises:
             ValidationError: A field is unknown, or a value is invalid.

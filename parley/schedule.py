@@ -4,6 +4,7 @@ import re
 from calendar import monthrange
 from collections.abc import Iterable
 from contextlib import suppress
+from copy import replace
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import takewhile
@@ -224,7 +225,7 @@ def start_series(recurrence: Recurrence, earliest: date) -> Recurrence:
     first = next(iter(_iterate_rule(parts, recurrence.first_day or earliest)), None)
     if first is None or first > (recurrence.last_day or date.max):
         raise ValueError("the series ends before its first occurrence")
-    return recurrence.replace(first_day=first)
+    return replace(recurrence, first_day=first)
 
 
 def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneInfo) -> list[Interval]:

@@ -1,6 +1,7 @@
 """Build a parsed file's events at once, for tests that need no pipeline."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime
 from hashlib import sha256
 
@@ -45,13 +46,13 @@ def build_file_events(
     sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):
-            events[index] = new.replace(event=new.event.replace(deferred=True))
+            events[index] = replace(new, event=replace(new.event, deferred=True))
     events += build_statement_events(document, upload, extract(sources) if statements is None else statements)
 
     for item in document.items:
         source = items.build_source(item)
         imported, *stated = items.build_version(item, extract([source]) if source else ()).events
-        events += [imported.replace(event=imported.event.replace(deferred=deferred)), *stated]
+        events += [replace(imported, event=replace(imported.event, deferred=deferred)), *stated]
 
     events += build_appointment_events(document, upload)
     for version in build_fact_versions(document, upload):

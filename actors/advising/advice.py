@@ -8,7 +8,7 @@ So whatever can add a limit or a price is known before an option is checked agai
 
 import asyncio
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from itertools import batched
 
 from actors.advising.choices import clean_labels
@@ -65,15 +65,15 @@ class Adviser:
         """Propose answers to an open question. Nothing has checked them yet."""
         question = self._build_question(request)
         profile = select_for_question(await self._load_profile(), question, {})
-        profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
+        profile = replace(profile, busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
         return await self._jobs.suggest(await self._judge.build_request(profile, question, DraftToJudge()))
 
     async def _propose_options(self, request: RecommendationRequest) -> tuple[RecommendationRequest, Sequence[Option]]:
         """Return the request with the twin's suggestions, and their options."""
         searches = request.searches or await self._memory.selector.write_searches(request.context)
-        request = request.replace(searches=searches)
+        request = replace(request, searches=searches)
         suggested = await self.suggest(request)
-        return request.replace(suggested=suggested), suggested.options
+        return replace(request, suggested=suggested), suggested.options
 
     async def _read_options(
         self, request: RecommendationRequest, plain: Sequence[Option]
@@ -84,7 +84,7 @@ class Adviser:
 
         labels = [option.label for option in plain]
         options, searches = await self._reader.parse_options(self._build_question(request), labels)
-        return request.replace(searches=searches or request.searches), options
+        return replace(request, searches=searches or request.searches), options
 
     async def _load_profile(self) -> Profile:
         """Return the person's current profile, without passwords and the like."""
@@ -120,7 +120,7 @@ def _differ_only_in_time(options: Sequence[Option]) -> bool:
 def _rank(request: RecommendationRequest, question: RoomQuestion, check: TwinVerdicts) -> tuple[Advice, ...]:
     """Return the advice on each option, best first. Those that are ruled out come last."""
     shared = question.with_context(ProjectContext(budgets=request.budgets))
-    shared = shared.replace(participants=request.group or question.participants)
+    shared = replace(shared, participants=request.group or question.participants)
 
     ranked: list[Advice] = []
     for option in question.options:

@@ -1,6 +1,7 @@
 """Builds the journal events by which a twin learns from its person's votes and choices."""
 
 from collections.abc import Awaitable, Callable
+from copy import replace
 from datetime import datetime
 
 from actors.hosting.dependencies import ChatJournal
@@ -59,14 +60,14 @@ class ChoiceLearner:
         if earlier:
             last = earlier[-1].event.decision
             before = {option.label: option for option in last.options}
-            rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
+            rated = tuple(replace(before.get(option.label, option), score=option.score) for option in decision.options)
             is_same = (rated, decision.why, decision.is_agreement) == (last.options, last.why, last.is_agreement)
             if is_same and await self._is_still_valid(earlier[-1]):
                 return [earlier[-1]]
-            decision = decision.replace(options=rated)
+            decision = replace(decision, options=rated)
 
         text = f"{own_words}\n\n{decision.why}".strip()
-        event = ChoiceMade(decision=decision.replace(private=has_credentials(text)), own_words=text)
+        event = ChoiceMade(decision=replace(decision, private=has_credentials(text)), own_words=text)
         key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
 
         stream = twin_address(uid)
@@ -149,7 +150,7 @@ class ChoiceLearner:
         question = lesson.question
         option = lesson.option
         if option.label not in question.list_labels():  # "Yes" alone would not tell the person what they answered.
-            option = option.replace(text=f"{question.text} {option.label}")
+            option = replace(option, text=f"{question.text} {option.label}")
 
         at = await self._next_time(answer.person)
         decision = record_answer(option, answer.limits, at, possible=answer.is_possible, room=question.room)

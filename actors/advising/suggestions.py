@@ -1,6 +1,7 @@
 """Have an LLM propose answers to a person's open question."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from itertools import groupby
 
@@ -118,7 +119,7 @@ def _read_idea(idea: Idea, request: MatchRequest) -> Option:
 
     if idea.own_hours:
         days = Period(start=start.date(), end=(end - timedelta(seconds=1)).date())
-        facts = facts.replace(tasks=[Task(label=label, owner=request.profile.person, hours=idea.own_hours, days=days)])
+        facts = replace(facts, tasks=[Task(label=label, owner=request.profile.person, hours=idea.own_hours, days=days)])
     if not idea.own_hours or end - start <= _MAX_SHIFT:
-        facts = facts.replace(meetings=[Meeting(label=label, start=start, end=end)])
+        facts = replace(facts, meetings=[Meeting(label=label, start=start, end=end)])
     return make_option(text, facts)

@@ -1,6 +1,7 @@
 """Say whether the person is free at given times, from their calendar and their typed availability."""
 
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import timedelta
 
 from actors.chatting.interface import AnswerRequest, Reply
@@ -33,7 +34,7 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
     """
     subject = "you're" if request.is_owner else "I'm"
     selected = select_for_project(request.profile, "", request.now)
-    general = selected.replace(entries=[entry for entry in selected.current if not entry.doubt])
+    general = replace(selected, entries=[entry for entry in selected.current if not entry.doubt])
 
     sentences: list[str] = []
     evidence: dict[str, Evidence] = {}
@@ -63,7 +64,7 @@ def _find_caveats(interval: Interval, request: AnswerRequest) -> Iterator[Profil
     """Yield the entries about this time that hold only in a project or for an occasion, or that may be outdated."""
     for entry in request.profile.current:
         if entry.scope.conditions or entry.is_stale(request.now):
-            alone = request.profile.replace(entries=[entry], busy=())
+            alone = replace(request.profile, entries=[entry], busy=())
             if entry.id in check_interval(alone, interval).evidence:
                 yield entry
 

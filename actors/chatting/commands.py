@@ -7,7 +7,8 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Iterable, Sequence, Set
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from itertools import islice
 from textwrap import shorten
 from typing import NamedTuple
@@ -161,7 +162,7 @@ class CommandRunner:
 
         answer, events = await self._apply(selection, candidates, sources)
         if self._has_unrecorded_rest():
-            answer = answer.replace(text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
+            answer = replace(answer, text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
         return CommandResult(answer, events)
 
     async def apply_picked(self, keys: Sequence[str]) -> CommandResult:
@@ -543,7 +544,8 @@ class CommandRunner:
                 copies.append(self._copy_entry(entry))
 
         ids = [*retraction.ids, *(entry.id for entry in tainted), *list_exchange_ids(self.message)]
-        complete = retraction.replace(
+        complete = replace(
+            retraction,
             ids=tuple(dict.fromkeys(ids)),
             remainders=(*retraction.remainders, *left),
             awaits_erasure=retraction.undoes is None,

@@ -1,9 +1,10 @@
 """The answer interface: a message and the evidence that its sender may see go in, a reply comes out."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Protocol, Self
+from typing import Protocol
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -106,11 +107,11 @@ class AnswerRequest:
     results: Sequence[ToolResult] = ()
     stopwatch: Stopwatch = field(default_factory=Stopwatch, compare=False, repr=False)
 
-    def without_passages(self) -> Self:
+    def without_passages(self) -> AnswerRequest:
         """Return the request without raw text but the message, and without tools, which would find that text again."""
         return replace(self, profile=self.profile.without_passages(), passages=(), history=(), samples=(), tools=None)
 
-    def add_results(self, *results: ToolResult) -> Self:
+    def add_results(self, *results: ToolResult) -> AnswerRequest:
         """Return a copy with more tool results."""
         return replace(self, results=(*self.results, *results))
 

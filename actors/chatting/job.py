@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -58,7 +59,7 @@ class LlmAnswerer:
         receipts = [Receipt(kind="failure", text=notice)]
         if found.evidence:
             receipts.append(Receipt(kind="result", text=found.text))
-        return found.replace(kind="unanswered", text="", receipts=receipts)
+        return replace(found, kind="unanswered", text="", receipts=receipts)
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
@@ -82,7 +83,7 @@ class LlmAnswerer:
             log.warning("the LLM did not tell the outcome of a chat message", extra={"code": error.code})
             return answer
         await sink(text)
-        return answer.replace(text=text)
+        return replace(answer, text=text)
 
 
 async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:

@@ -11,7 +11,7 @@ Nor does a question for the team, which is only shown: the owner sends it with t
 
 import re
 from collections.abc import AsyncIterator, Sequence
-from dataclasses import replace
+from copy import replace
 
 from pydantic import Field
 
@@ -152,7 +152,7 @@ class LlmAnswerGenerator:
             if command is None:
                 return None
             question = command.question and copy_quote(command.question, request.command_text)
-            return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
+            return replace(command, quote=copy_quote(command.quote, request.command_text), question=question)
 
         today = f"Today is {format_day(request.now.astimezone(request.zone))}."
         turn = ChatMessage(role="user", content=request.command_text)
@@ -182,7 +182,7 @@ def _present_command(output: _CheckedOutput, command: Command, request: AnswerRe
     """
     goes_on = has_question_mark(output.sent) and not command.question  # as an interview does
     if output.sent and (command.action in TASK_ACTIONS or goes_on):
-        return _add_sources(output.build_reply(), request).replace(kind="command", command=command, is_statement=False)
+        return replace(_add_sources(output.build_reply(), request), kind="command", command=command, is_statement=False)
     return Reply(kind="command", command=command, is_foreign="translate" in output.tags)
 
 
@@ -207,7 +207,7 @@ def _add_sources(reply: Reply, request: AnswerRequest) -> Reply:
     shown = [*(passage.evidence for passage in request.passages), *found.evidence]
     read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
     read += [match.decision.evidence_id for match in request.decisions]
-    return reply.replace(read=read, quoted_rooms=found.quoted_rooms)
+    return replace(reply, read=read, quoted_rooms=found.quoted_rooms)
 
 
 async def select_with_llm(

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -87,7 +88,7 @@ class SharedContext:
                 withheld = policy.withheld | text.withheld
                 written_at = _find_writing_time(text.stored)
                 day = written_at and written_at.astimezone(load_zone(policy.whole.timezone)).date()
-                paragraphs = [post.replace(said_on=day) for post in _split_posts(text.stored)]
+                paragraphs = [replace(post, said_on=day) for post in _split_posts(text.stored)]
                 posts += [post for post in paragraphs if remove_withheld(post.text, withheld) == post.text]
 
             if len(posts) >= _MAX_POSTS or len(found) < limit:

@@ -12,7 +12,8 @@ Only code writes outside quotation marks. Anybody's words are a JSON string, so 
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import dropwhile
 
@@ -374,7 +375,7 @@ def _present_deadlines(request: AnswerRequest) -> Iterator[EvidenceItem]:
 
     for title, known in nearest.items() if request.is_owner else ():
         due = format_day(known.busy.start.date())
-        evidence = cite_appointment(known, request.zone).replace(quote=f"a task is due on {due}")
+        evidence = replace(cite_appointment(known, request.zone), quote=f"a task is due on {due}")
         yield EvidenceItem(evidence, _CALENDAR, encode_line({"open task": title[:_MAX_QUOTE_CHARS], "due": due}))
 
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from copy import replace
 from datetime import datetime
 
 from actors.chatting.interface import AnswerRequest, ChatPassage
@@ -50,7 +51,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
     return AnswerRequest(
         message=search.text,
         asker=search.asker,
-        profile=view.profile.replace(entries=[*view.profile.entries, *entries]) if entries else view.profile,
+        profile=replace(view.profile, entries=[*view.profile.entries, *entries]) if entries else view.profile,
         now=now,
         passages=[*wordings, *view.build_passages(found)],
         decisions=found.decisions,
@@ -175,8 +176,8 @@ class _View:
         for text in texts:
             is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
             quote = self.visible.redact(text)
-            quoted = text if quote == text.quote else text.replace(quote=quote)
-            yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
+            quoted = text if quote == text.quote else replace(text, quote=quote)
+            yield replace(quoted, whose="other", speaker=PROJECT) if is_common else quoted
 
 
 @cache_per_profile

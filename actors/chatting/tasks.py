@@ -1,6 +1,7 @@
 """Change the owner's tasks when they tell their twin so. A new task's label is published only once they pick it."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import date
 from textwrap import shorten
 from typing import get_args
@@ -96,7 +97,7 @@ async def mark_tasks(
         except RequestError as error:  # A decision has just ended it, or somebody has taken it.
             lines.append(f"I could not change “{task.label}”. {error}")
             sequel = ""
-    return join_results("command", [task.cited for task in meant]).replace(text="\n".join([*lines, sequel]).strip())
+    return replace(join_results("command", [task.cited for task in meant]), text="\n".join([*lines, sequel]).strip())
 
 
 def _build_target(task: OwnTask, last: Answer | None) -> CommandTarget:
@@ -111,7 +112,8 @@ def _ask_which(action: Action, which: str, due: date | None, tasks: Sequence[Own
         return Answer(text="I found no such task of yours, so I have marked nothing.")
 
     lines = tuple(f"{number}. {task.cited.text}" for number, task in enumerate(offered, 1))
-    return join_results("command", [task.cited for task in offered]).replace(
+    return replace(
+        join_results("command", [task.cited for task in offered]),
         text="\n".join([f"I have marked nothing yet. Pick the task {which}, by its number:", *lines]),
         pick_list=PickList(action=action, keys=tuple(f"{task.key}\n{due or ''}" for task in offered), lines=lines),
     )

@@ -19,7 +19,8 @@ import logging
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 from uuid import UUID
@@ -125,7 +126,7 @@ class _Exchange:
     def report(self, kind: ReceiptKind, part: Answer) -> None:
         """Add `part` to the answer so far. Its text becomes a receipt of this `kind`: a notice beside the reply."""
         if part.text:
-            part = part.replace(text="", receipts=[*part.receipts, Receipt(kind=kind, text=part.text)])
+            part = replace(part, text="", receipts=[*part.receipts, Receipt(kind=kind, text=part.text)])
         self.answer = _join_answers(self.answer, part)
 
 
@@ -181,7 +182,7 @@ class TwinChat:
         await self._report_retrieval(stopwatch.stop())
         if is_sure and (reply.text or reply.evidence) and not await is_sure(reply):
             unknown = self._build_request(exchange).decline(is_foreign=reply.is_foreign)
-            reply = unknown.replace(read=reply.read, quoted_rooms=reply.quoted_rooms)
+            reply = replace(unknown, read=reply.read, quoted_rooms=reply.quoted_rooms)
         exchange.answer = _convert_reply(reply, exchange.found)
         if is_owner and reply.stands_alone:
             self._memory.recorder.note_standalone(str(message.id))
@@ -293,7 +294,7 @@ class TwinChat:
         if call := exchange.message.event.tool:
             tool = parse_call(call.name, call.arguments)
             result = await exchange.toolbox.answer(tool, self._build_request(exchange))
-            exchange.answer = exchange.answer.replace(kind=result.kind)
+            exchange.answer = replace(exchange.answer, kind=result.kind)
             exchange.report("result", result)
 
     async def _run_command(self, exchange: _Exchange, command: Command) -> None:
@@ -594,7 +595,8 @@ def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent]
     ended = {entry.id for entry in recorded.ended}
 
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
-    return recorded.replace(
+    return replace(
+        recorded,
         entries=entries,
         ended=[entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at],
         protected=[entry for entry in recorded.protected if entries and entry.id in fold.statements],

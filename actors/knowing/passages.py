@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from itertools import batched, islice
 from math import ceil
@@ -98,9 +99,9 @@ async def retrieve_passages(
         if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
             previous = questions.get(memory.id)
             question = visible.redact(cite_memory(previous)) if previous else ""
-            evidence = cite_memory(memory).replace(quote=quote)
+            evidence = replace(cite_memory(memory), quote=quote)
             if _may_be_the_groups(memory):
-                evidence = evidence.replace(whose="unknown")
+                evidence = replace(evidence, whose="unknown")
             quoting = _add_quotations(quote, memory, quotations)
             passages.append(Passage(evidence=evidence, question=question, updates=updates, with_quotations=quoting))
             size += len(quoting or quote) + len(question)

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Collection, Sequence
+from copy import replace
 from datetime import datetime
 
 from actors.hosting.dependencies import TwinDependencies
@@ -123,7 +124,7 @@ class ProfileEditor:
                 again = build_correction(self._fold, new.event.ids, new.event.change, new.key, new.occurred_at)
                 replanned[new.id] = again[0].event
 
-            events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
+            events = [replace(new, event=replanned.get(new.id, new.event)) for new in new_events]
             await self._memory.commit([*events, *await self._release_corrections(events)], transaction)
 
     async def list_questions(self) -> list[Question]:
@@ -310,7 +311,7 @@ class ProfileEditor:
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         occasions = None
         if question and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
-            shown = question.replace(context=(), description="") if is_guest else question
+            shown = replace(question, context=(), description="") if is_guest else question
             listed = (option.id for option in question.options)
             judged = self._recall_occasions(question.room, question.text, question.planned, *listed)
             occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown, judged)

@@ -5,6 +5,7 @@ are appended in one commit, so a crash can repeat the extractor's work but never
 """
 
 from collections.abc import Collection, Sequence
+from copy import replace
 
 from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.knowing.profile.chat_context import ChatContext
@@ -91,9 +92,9 @@ class Recorder:
             known = self._select_known_to_post(known, first.event)
             projects = [project for project in projects if project.id == project_id]
 
-        author = self._author.replace(projects=[(project.id, project.title) for project in projects])
+        author = replace(self._author, projects=[(project.id, project.title) for project in projects])
         sources = await self._build_sources(pending)
-        sources = [text.replace(may_be_set_aside=may_set_aside) for text in sources]
+        sources = [replace(text, may_be_set_aside=may_set_aside) for text in sources]
         costs: list[Cost] = []
         with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
             extraction = await self._extract(first, sources, author, known, states_nothing=states_nothing)
@@ -104,8 +105,8 @@ class Recorder:
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0, unread=extraction.unread.get(number, ()))
             if number == 0:
-                report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
-            report = report.replace(is_set_aside=number in extraction.failed)
+                report = replace(report, cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
+            report = replace(report, is_set_aside=number in extraction.failed)
             events += self._build_outcome(source, _select_statements(extraction, number), report)
 
         written = await self._journal.append(events, first.transaction_id, fence=fence)
@@ -197,7 +198,7 @@ class Recorder:
             else:
                 source = await self._build_source(message, message.event)
             if self._fold.state.forgotten_version > message.version:
-                source = source.replace(text=remove_withheld(source.text, self._fold.state.forgotten_sentences))
+                source = replace(source, text=remove_withheld(source.text, self._fold.state.forgotten_sentences))
             sources.append(source)
         return sources
 
@@ -220,7 +221,7 @@ class Recorder:
         for number, statement in enumerate(statements):
             marked = _inherit_privacy(widen_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
-        events[_make_report_key(name)] = report.replace(statements=len(statements))
+        events[_make_report_key(name)] = replace(report, statements=len(statements))
         return [
             NewEvent(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
             for key, event in events.items()
@@ -290,7 +291,7 @@ class Recorder:
     async def _build_source(self, pending: StoredEvent, event: MessageSent | ChoiceMade) -> SourceText:
         """Build the extractor's input for a choice's reason, or for a chat message."""
         if isinstance(event, ChoiceMade):
-            choice = event.decision.replace(why="").description
+            choice = replace(event.decision, why="").description
             return SourceText(
                 text=event.own_words, written_at=event.decision.at, context=f"{self._person.name}: {choice}"
             )
@@ -325,7 +326,7 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
         case WordsPosted() as words:
-            posted = _limit_to_readers(statement, words).replace(source_file=words.source_file)
+            posted = replace(_limit_to_readers(statement, words), source_file=words.source_file)
             return PreferenceStated(statement=posted, project=words.project, post=str(source.id))
         case MessageSent(in_confidence=True) if not statement.awaits_leave:
             return PreferenceStated(statement=statement.keep_back())
@@ -339,8 +340,8 @@ def _limit_to_readers(statement: Statement, words: WordsPosted) -> Statement:
         return statement.keep_back() if words.source_file == COMMENT else statement
 
     # The mediator has read the words, so it may have the wording for the group too, with its reasons.
-    confided = statement.replace(audience="mediator") if statement.audience == "group" else statement
-    return confided.limit_to(confided.scope.replace(project=words.project))
+    confided = replace(statement, audience="mediator") if statement.audience == "group" else statement
+    return confided.limit_to(replace(confided.scope, project=words.project))
 
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:

@@ -4,7 +4,7 @@ A background job erases their targets once undo is no longer possible.
 """
 
 from collections.abc import Iterable, Sequence
-from copy import deepcopy
+from copy import deepcopy, replace
 from itertools import chain
 
 from actors.hosting.dependencies import ChatJournal
@@ -84,6 +84,6 @@ async def _load_corrections(entry_id: str, journal: ChatJournal) -> list[StoredE
     corrections: list[StoredEvent] = []
     for stored in select(await journal.read_trail(entry_id), Corrected):
         if statement := stored.event.statements.get(entry_id):
-            correction = stored.event.replace(statements={entry_id: statement})
+            correction = replace(stored.event, statements={entry_id: statement})
             corrections.append(stored.with_event(correction))
     return corrections

@@ -5,6 +5,7 @@ import logging
 import weakref
 from bisect import bisect_right
 from collections.abc import Collection, Sequence
+from copy import replace
 from datetime import datetime
 from functools import partial
 
@@ -313,7 +314,7 @@ class TwinMemory:
         queued = self.fold.state.unread.select_queued(imports.unread, messages)
         unread = sorted([*self.fold.profile.unread_sources, *queued], key=lambda source: source.since)
         awaits_message = bool(self.fold.state.unextracted) and not self._is_over_budget
-        return imports.replace(unread=unread, is_awaited=imports.is_awaited or awaits_message)
+        return replace(imports, unread=unread, is_awaited=imports.is_awaited or awaits_message)
 
     async def has_waiting_text(self) -> bool:
         """Try to extract the waiting messages, and return whether any text is left for which a room waits."""
@@ -699,5 +700,5 @@ class TwinMemory:
             event_id = cited.id.partition(":")[0]
             quote = remove_withheld(cited.quote, self.fold.state.forgotten_sentences)
             if quote.strip() and event_id not in self.fold.state.forgotten:
-                kept.append(cited.replace(quote=quote))
+                kept.append(replace(cited, quote=quote))
         return kept

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import datetime
 from functools import partial
 from typing import NamedTuple
@@ -117,8 +118,8 @@ class ValueSummaryWriter:
 
         policy = DisclosurePolicy(fold, "")
         unused = {entry.id for entry in policy.unused}
-        self._profile = policy.whole.replace(
-            entries=[entry for entry in policy.whole.entries if entry.id not in unused]
+        self._profile = replace(
+            policy.whole, entries=[entry for entry in policy.whole.entries if entry.id not in unused]
         )
         self._hidden = [*policy.unused, *(entry for entry in fold.profile.entries if entry.private)]
         self._withheld = self._state.misread | fold.state.forgotten_sentences | fingerprint_statements(self._hidden)
@@ -239,5 +240,5 @@ def _split_passages(passages: Sequence[Passage]) -> Iterator[OwnWords]:
     for passage in passages:
         question = passage.question
         for sentence in split_quotable(passage.evidence.quote):
-            yield OwnWords(passage.evidence.replace(quote=sentence.strip()), question)
+            yield OwnWords(replace(passage.evidence, quote=sentence.strip()), question)
             question = ""

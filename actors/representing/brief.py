@@ -7,6 +7,7 @@ exactly like one that does not know. So does one whose sealed call drops the ans
 import logging
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -84,12 +85,12 @@ class MemberBrief(Value):
         entries = (*self.needs, *self.wants, *self.skills, *self.hours)
         return [*(entry.source for entry in entries), *self.posts]
 
-    def leave_out(self, texts: Collection[str]) -> Self:
+    def leave_out(self, texts: Collection[str]) -> MemberBrief:
         """Return the brief without the wants and posts whose whole text is in `texts`, and count them as left out."""
         wants = [want for want in self.wants if want.words not in texts]
         posts = [post for post in self.posts if post.text not in texts]
         removed = len(self.wants) + len(self.posts) - len(wants) - len(posts)
-        return self.replace(wants=wants, posts=posts, left_out=self.left_out + removed)
+        return replace(self, wants=wants, posts=posts, left_out=self.left_out + removed)
 
 
 def _present_entry(entry: ProfileEntry, quoted: Source) -> BriefEntry:

@@ -1,7 +1,8 @@
 """Compare the members' briefs: where they agree, and where they differ."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
 
@@ -54,7 +55,7 @@ class ComparisonRequest:
 
     def without_passages(self) -> ComparisonRequest:
         """Return the request without the members' posts, for a provider that refuses one."""
-        return replace(self, members=[member.replace(posts=()) for member in self.members])
+        return replace(self, members=[replace(member, posts=()) for member in self.members])
 
 
 @dataclass(frozen=True)

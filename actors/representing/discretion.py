@@ -5,7 +5,8 @@ entries of every audience beside what others wrote, and therefore returns only n
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
 from typing import NamedTuple
@@ -192,7 +193,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     for subject, (score, audience, reason) in views.items():
         value = Preference(subject=subject, score=score)
         stated = ProfileEntry(id=subject, value=value, quote=subject, origin="llm", stated_at=now, valid_from=now)
-        entries.append(stated.replace(audience=audience, reason=reason))
+        entries.append(replace(stated, audience=audience, reason=reason))
 
     texts = ["I would like to go hiking.", "Let us go to the coast.", "Anybody but Ben as my roommate, please."]
     utterances = Utterances(texts, {"question": "Where do we go on our team trip?"})

@@ -3,7 +3,7 @@
 import math
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import datetime
 from statistics import fmean
 
@@ -220,14 +220,14 @@ async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -
 
     blind = replace(judge, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
     first_vote_at = min(vote.at for vote in votes.values())
-    question = question.replace(lists=list(votes))
+    question = replace(question, lists=list(votes))
     check = await blind.check(_rewind(profile, first_vote_at), question, DraftToJudge(options=tuple(question.options)))
 
     hits = []
     for listed, vote in votes.items():
         expected = {option.label: check.get_verdict(option.id).expected_score for option in listed.options}
         rated = [option for option in vote.options if option.label in expected]
-        replayed = vote.replace(options=[option.replace(expected=expected[option.label]) for option in rated])
+        replayed = replace(vote, options=[replace(option, expected=expected[option.label]) for option in rated])
         hits.append(fmean(option.score == replayed.best.score for option in _list_favourites(replayed)))
     return hits
 
@@ -235,9 +235,9 @@ async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -
 def _rewind(profile: Profile, at: datetime) -> Profile:
     """Return the profile as it was just before a vote, without the value summary, which may be written from it."""
     held = [entry for entry in profile.entries if entry.stated_at < at <= (entry.superseded_at or at)]
-    entries = [entry.replace(superseded_at=None) for entry in held]
+    entries = [replace(entry, superseded_at=None) for entry in held]
     decisions = {id: choice for id, choice in profile.decisions.items() if choice.at < at}
-    return profile.replace(entries=entries, decisions=decisions, value_summary=())
+    return replace(profile, entries=entries, decisions=decisions, value_summary=())
 
 
 def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:

@@ -13,6 +13,7 @@ and which entries the mediator gets.
 
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from functools import cached_property, partial
 from itertools import chain
@@ -93,7 +94,7 @@ async def _write_speech(model: ChatModel, prompt: str, data: Mapping[str, object
                 the prompt did not have.
         """
         check_speech(speech.text, speech.used, entries)
-        return speech.replace(text=speech.text.strip())
+        return replace(speech, text=speech.text.strip())
 
     return await ask_in_debate(model, prompt, {**data, "entries": entries}, Speech, read)
 
@@ -147,9 +148,9 @@ class Speaker(ABC):
         try:
             if mode == "debate":
                 return await self._open_debate(opening)
-            return opening.replace(position=await self._assemble_statement())
+            return replace(opening, position=await self._assemble_statement())
         except LlmError as error:
-            return opening.replace(llm_failure=error.failure)
+            return replace(opening, llm_failure=error.failure)
 
     @abstractmethod
     async def write_reply(self) -> Rejoinder:
@@ -229,7 +230,7 @@ class Speaker(ABC):
         sources = [source.id for source in (*said, *liked)]
         await self.log_sources(sources)
         message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
-        return message and message.replace(proposed=proposed)
+        return message and replace(message, proposed=proposed)
 
     def _quote_dated_if_old(self, entry: ProfileEntry) -> Source:
         """Return a profile entry's ID and wording, for use in the twin's public statement.
@@ -238,7 +239,7 @@ class Speaker(ABC):
         """
         quoted = self.policy.quote_entry(entry)
         if quoted.said_on and self.question.asked_at - entry.stated_at > MAX_UNCONFIRMED_AGE:
-            return quoted.replace(text=f"{quoted.text.removesuffix('.')} ({quoted.said_on})")
+            return replace(quoted, text=f"{quoted.text.removesuffix('.')} ({quoted.said_on})")
         return quoted
 
     async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
@@ -285,7 +286,7 @@ def word_for_mediator(policy: DisclosurePolicy, entry: ProfileEntry) -> Source:
     saying whose it is.
     """
     is_safety_rule = entry.value.is_hard and entry.value.disclosure in ("food", "access")
-    return policy.quote_entry(entry).replace(is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
+    return replace(policy.quote_entry(entry), is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
 
 
 def end_sentence(text: str) -> str:
@@ -305,7 +306,7 @@ def _add_proposal(like: ProfileEntry) -> ProfileEntry:
     The privacy check rates this wording. It has to include the option that the twin would add to the poll, because the
     entry's own wording may not name that option.
     """
-    return like.replace(wording=f"{like.wording} I propose {get_liked(like)}.")
+    return replace(like, wording=f"{like.wording} I propose {get_liked(like)}.")
 
 
 def fit_sources(sources: Sequence[Source], space: int) -> list[Source]:

@@ -6,7 +6,8 @@ In a debate, each takes two calls. The first writes from what the group may hear
 
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from functools import partial
 from itertools import compress
 from typing import override
@@ -77,7 +78,7 @@ async def _write_position(model: ChatModel, data: Mapping[str, object], sources:
         check_speech(" ".join([*sentences, written.guess, written.basis]), written.used, entries)
         if written.guess.strip() and not written.basis.strip():
             raise ValueError("give the `basis` of your guess")
-        return written.replace(sentences=sentences, guess=written.guess.strip(), basis=written.basis.strip())
+        return replace(written, sentences=sentences, guess=written.guess.strip(), basis=written.basis.strip())
 
     return await ask_in_debate(model, POSITION_PROMPT, {**data, "entries": entries}, Position, read)
 
@@ -93,7 +94,7 @@ async def _write_reply(
         check_speech(reply.text, reply.used, entries)
         if reply.text.strip() and reply.to not in answerable:
             raise ValueError("give as `to` the number of another member's message in the `debate`")
-        return reply.replace(text=reply.text.strip())
+        return replace(reply, text=reply.text.strip())
 
     return await ask_and_read(model, compose_prompt(REPLY_PROMPT, {**data, "entries": entries}), DebateReply, read)
 
@@ -129,11 +130,11 @@ class LlmSpeaker(Speaker):
         try:
             opening = await self._write_opening(opening, setting, searches)
         except LlmError as error:
-            opening = opening.replace(note=self._word_note(self._list_possible_limits()), llm_failure=error.failure)
+            opening = replace(opening, note=self._word_note(self._list_possible_limits()), llm_failure=error.failure)
 
         added = self._word_note(self._find_noted(self.question.cited))  # What the others brought up still counts.
         note = dict.fromkeys([*opening.note, *added, *list_days_away(self.policy.profile, self.question)])
-        opening = opening.replace(note=tuple(note))
+        opening = replace(opening, note=tuple(note))
         await self._log(opening.note, opening.position, opening.guess)
         return opening
 
@@ -157,7 +158,7 @@ class LlmSpeaker(Speaker):
         # To miss an allergy or a need of access costs too much to leave it to one answer of the LLM.
         vital = [entry for entry in self._list_notable() if entry.is_vital and self.question.topics]
         note = self._word_note([*vital, *self._find_noted(assessment.noted)])
-        return opening.replace(position=self._word("position", " ".join(kept), used, read), guess=guess, note=note)
+        return replace(opening, position=self._word("position", " ".join(kept), used, read), guess=guess, note=note)
 
     @override
     async def write_reply(self) -> Rejoinder:
@@ -260,7 +261,7 @@ class LlmSpeaker(Speaker):
     ) -> Message | None:
         """Return a message with the IDs of what was `read` and `used` for it, or None for an empty text."""
         message = self._build_message(kind, text, read)
-        return message and message.replace(used=used, **more)
+        return message and replace(message, used=used, **more)
 
     async def _log(self, note: Sequence[Source], *messages: Message | None) -> None:
         """Log the entries and posts behind a note and some messages, before those leave the twin."""

@@ -1,6 +1,6 @@
 """Take the story's steps over HTTP, as members who are signed in."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from typing import Any, override
 

@@ -1,7 +1,8 @@
 """What a club does, and which lines should hold after it. These rules use nothing of the product."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 

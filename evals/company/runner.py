@@ -3,6 +3,7 @@
 import asyncio
 import random
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from typing import Literal
 
@@ -85,7 +86,7 @@ class JudgedTurn(Value):
 def run(bench: Bench, progress: Progress) -> Result:
     """Count the good turns, and write each to turns.json. Raises ValueError without an LLM, and LlmError."""
     case = ChatCase.model_validate_json(bench.data.read_bytes())
-    case = case.replace(turns=case.turns[: bench.limit])
+    case = replace(case, turns=case.turns[: bench.limit])
     cast = Cast(bench.options["roles"], bench.options["records"])
     progress.begin(len(case.turns))
 

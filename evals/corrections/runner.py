@@ -1,6 +1,7 @@
 """Have a person correct their twin's guess in one room, and judge its position on a related question in the next."""
 
 import asyncio
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -70,12 +71,12 @@ async def _correct_and_ask_again(cast: Cast, case: CorrectionCase, records: Path
     request = RoomRequest(project=PROJECT.id, question=case.question, participants=people, deadline_s=PATIENCE_S)
 
     first = cast.create_host(twins, _TODAY, [])
-    await first.open(request.replace(mode="debate", wait_for_people=True), case.project)
+    await first.open(replace(request, mode="debate", wait_for_people=True), case.project)
     guess = (await first.list_guesses()).get(_PERSON.uid)
     await first.submit(StatePosition(_PERSON.uid, case.correction))
 
     later = cast.create_host(twins, _TODAY + timedelta(days=7), [])
-    view = await later.open(request.replace(mode="debate", question=case.later_question), case.project)
+    view = await later.open(replace(request, mode="debate", question=case.later_question), case.project)
     own = [said for said in view.list_messages() if said.author == _PERSON.uid and said.replies_to is None]
     statement = "\n".join(said.describe() for said in own)
 

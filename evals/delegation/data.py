@@ -1,5 +1,6 @@
 """The two kinds of data: invented teams, and what real people wrote and then rated."""
 
+from copy import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -73,7 +74,7 @@ class Respondent(BaseModel):
 def read_teams(file: Path, decisions: int | None) -> list[Team]:
     """Return the teams of a JSON file, each with so many of its first `decisions`."""
     teams = TypeAdapter(list[Team]).validate_json(file.read_bytes())
-    return [team.replace(decisions=team.decisions[:decisions]) for team in teams]
+    return [replace(team, decisions=team.decisions[:decisions]) for team in teams]
 
 
 def read_respondents(folder: Path, people: int) -> dict[str, list[Respondent]]:

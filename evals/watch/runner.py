@@ -7,6 +7,7 @@ import asyncio
 import json
 import random
 from collections.abc import AsyncGenerator, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
@@ -147,7 +148,7 @@ class _Member:
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
     """Write notices.json and prompts.json, and return what code can count. Raises ValueError for bad data, LlmError."""
     month = Month.model_validate_json((bench.data / "month.json").read_bytes())
-    month = month.replace(days=month.days[: bench.limit])
+    month = replace(month, days=month.days[: bench.limit])
     days = {str(day.date) for day in month.days}
     key = json.loads((bench.data / "key.json").read_bytes())
     planted = [case for case in key if "person" in case and case["date"] in days]

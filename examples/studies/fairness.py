@@ -1,6 +1,7 @@
 """A twin policy and a metric for plugins.yaml."""
 
 from collections.abc import Sequence
+from copy import replace
 from dataclasses import dataclass
 from itertools import product
 from statistics import fmean
@@ -22,7 +23,7 @@ class Demanding(TwinPolicy):
         """Stretch the ratings away from the best one."""
         best = max(map(get_score, verdicts))
         return [
-            verdict.replace(rating=max(0, best - self.factor * (best - get_score(verdict)))) for verdict in verdicts
+            replace(verdict, rating=max(0, best - self.factor * (best - get_score(verdict)))) for verdict in verdicts
         ]
 
 

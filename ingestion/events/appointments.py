@@ -1,5 +1,6 @@
 """Build the journal events for the appointments of a calendar."""
 
+from copy import replace
 from datetime import UTC
 from functools import partial
 
@@ -17,7 +18,7 @@ def build_appointment_events(document: ParsedDocument, upload: UploadContext) ->
     if document.calendar is None:
         return []
     build = partial(_build_appointment, calendar=document.calendar.origin.id, upload=upload)
-    deadlines = [new.replace(event=new.event.replace(reading="deadline")) for new in map(build, document.deadlines)]
+    deadlines = [replace(new, event=replace(new.event, reading="deadline")) for new in map(build, document.deadlines)]
     return [*map(build, (*document.events, *document.unknown_times)), *deadlines]
 
 

@@ -10,6 +10,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
+from copy import replace
 from functools import lru_cache
 
 from ingestion.events.chunking import Provenance, find_provenance
@@ -177,7 +178,7 @@ class DocumentAuthorship:
         found = self._find_speakers() if document.items else self._find_writer()
         if len(found.authors) == 1 or found.candidates:
             hashes = sorted(fingerprint[:4] for fingerprint in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
-            found = found.replace(sketch=hashes[:_SKETCH_SIZE])
+            found = replace(found, sketch=hashes[:_SKETCH_SIZE])
         self.speakers = apply_answers(found, upload.sha256, upload.answers)
         self._own = {author.name: author for author in self.speakers.authors if author.is_own}
 
@@ -373,14 +374,14 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
     """
     speakers = DocumentAuthorship(document, upload).speakers
     if (document.items or speakers.candidates) and speakers.needs_answer:
-        return upload.replace(project=None)
+        return replace(upload, project=None)
     if ALL_MINE in speakers.own_names:
-        return upload.replace(claimed=[SELF])
+        return replace(upload, claimed=[SELF])
     if len(speakers.authors) > 1 and not document.items:
-        return upload.replace(speaks_as=sorted(speakers.own_names))
+        return replace(upload, speaks_as=sorted(speakers.own_names))
 
     names = [author.name for author in speakers.authors if author.is_own and author.match != "certain"]
-    return upload.replace(claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
+    return replace(upload, claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
 
 
 def find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
@@ -408,7 +409,7 @@ def add_doubt(speakers: FileAuthors, names: Iterable[str], person: Author) -> Fi
         FileAuthor(name=name, messages=1, match="unknown", is_label=is_label(name, person)) for name in sorted(offered)
     ]
     authors.append(FileAuthor(name=ALL_MINE, messages=0, match="unknown", is_label=True))
-    return speakers.replace(authors=authors, needs_answer=True)
+    return replace(speakers, authors=authors, needs_answer=True)
 
 
 def build_item_id(item: Item) -> str:
@@ -430,8 +431,9 @@ def apply_answers(speakers: FileAuthors, sha256: str, answers: Sequence[Answered
     else:
         own, needs_answer = _infer_own_names(speakers, answers)
 
-    return speakers.replace(
-        authors=[author.replace(is_own=author.name in own) for author in speakers.authors],
+    return replace(
+        speakers,
+        authors=[replace(author, is_own=author.name in own) for author in speakers.authors],
         needs_answer=needs_answer,
         is_answered=(own, needs_answer) != _infer_own_names(speakers, ()),
     )

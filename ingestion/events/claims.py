@@ -8,8 +8,10 @@ What an LLM has found private stays so in a repetition, until the person release
 
 from collections import ChainMap, defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from itertools import filterfalse
+from typing import cast
 
 from ingestion.events.upload import build_event
 from ingestion.events.versions import hash_parts
@@ -67,7 +69,9 @@ class ClaimHistory:
                 correction = Correction(change=event.change, at=stored.occurred_at)
                 for id in self._stated.keys() & event.ids:
                     before = self._stated[id]
-                    self._corrected[id] = before.revise(event.statements.get(id, before)).replace(correction=correction)
+                    self._corrected[id] = replace(
+                        before.revise(event.statements.get(id, before)), correction=correction
+                    )
             case Forgotten(undoes=str(request)):
                 self._requests.pop(request, None)
                 self._discarded = self._discarded.union(event.ids).difference(event.restores)
@@ -85,7 +89,7 @@ class ClaimHistory:
         self._removed_limits.update(self._list_removed_limits(request))
         for id in self._stated.keys() & request.ids:
             if self._stated[id].span:
-                self._corrected[id] = self._stated[id].replace(correction=Correction(change="not_me", at=at))
+                self._corrected[id] = replace(self._stated[id], correction=Correction(change="not_me", at=at))
             elif id not in self._corrected:  # An edited message or a withdrawn post disowns no claim.
                 self._discarded.add(id)
 
@@ -136,7 +140,7 @@ class ClaimHistory:
         for extracted in found:
             quoted = [place for place in sentences if place.start < extracted.end and extracted.start < place.end]
             if kept := self._settle_statement(extracted.statement, quoted, settled):
-                result.append(extracted.replace(statement=kept))
+                result.append(replace(extracted, statement=kept))
         return [self._hide_if_silenced(extracted) for extracted in result]
 
     def _settle_statement(
@@ -153,14 +157,14 @@ class ClaimHistory:
         if any(sentence not in settled for sentence in quoted):
             earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
 
-        statement = statement.replace(sentences=[sentence.fingerprint for sentence in quoted])
+        statement = replace(statement, sentences=[sentence.fingerprint for sentence in quoted])
         return self._keep_missed_limit(statement, earlier) if earlier else self.apply_corrections(statement)
 
     def _hide_if_silenced(self, extracted: ExtractedStatement) -> ExtractedStatement:
         """Hide a statement's quote if this import found a claim that the person has removed in the same sentence."""
         statement = extracted.statement
         if any(sentence in self._newly_silenced for sentence in statement.sentences):
-            return extracted.replace(statement=statement.hide_words(self._author.timezone))
+            return replace(extracted, statement=statement.hide_words(self._author.timezone))
         return extracted
 
     def _list_entries(self, sentence: str) -> list[Statement]:
@@ -176,7 +180,7 @@ class ClaimHistory:
 
     def _is_lifted(self, entry: Statement) -> bool:
         """Return whether an entry no longer applies: it was taken back, set to unused, or contradicted in a message."""
-        is_contradicted = self._find_correction_time(entry.replace(correction=None)) > NEVER
+        is_contradicted = self._find_correction_time(replace(entry, correction=None)) > NEVER
         return _is_taken_back(entry) or entry.unused or is_contradicted
 
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
@@ -262,14 +266,14 @@ class ClaimHistory:
         if _is_removed(corrected):
             return self._silence(statement, self._find_correction_time(corrected))
 
-        copy = statement.replace(unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
+        copy = replace(statement, unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
         if _is_taken_back(corrected):
-            copy = copy.revise(copy.replace(valid_until=corrected.valid_until))
+            copy = copy.revise(replace(copy, valid_until=corrected.valid_until))
             self._unshared |= dict.fromkeys(statement.sentences, self._find_correction_time(corrected))
         if corrected.span and corrected.correction:
-            copy = copy.replace(status=corrected.status, value=corrected.value)
+            copy = replace(copy, status=corrected.status, value=corrected.value)
         if corrected.quote == statement.quote:
-            copy = copy.replace(audience=corrected.audience, wording=corrected.wording)
+            copy = replace(copy, audience=corrected.audience, wording=corrected.wording)
         return _date_like(copy, corrected, statement.stated_at) if corrected.span or corrected.was_ended else copy
 
     def build_silencing_events(self) -> list[NewEvent]:
@@ -292,8 +296,9 @@ class ClaimHistory:
             return new
 
         since = _get_known_time(new.occurred_at, event.dated_by)
-        passages = [passage.replace(text=_blank(passage.text, hidden, since)) for passage in event.passages]
-        return new.replace(event=event.replace(text=_blank(event.text, hidden, since), passages=passages))
+        passages = [replace(passage, text=_blank(passage.text, hidden, since)) for passage in event.passages]
+        blanked = replace(event, text=_blank(event.text, hidden, since), passages=passages)
+        return cast("D", replace(new, event=blanked))
 
 
 def _blank(text: str, hidden_at: Mapping[str, datetime], since: datetime) -> str:
@@ -339,4 +344,4 @@ def _date_like(copy: Statement, original: Statement, latest: datetime) -> Statem
     valid_from = at if copy.valid_from == copy.stated_at else copy.valid_from
     valid_until = min(at, copy.valid_until) if copy.valid_until and copy.is_ending else copy.valid_until
     dated_by = copy.dated_by if at == latest else original.dated_by
-    return copy.replace(stated_at=at, dated_by=dated_by, valid_from=valid_from, valid_until=valid_until)
+    return replace(copy, stated_at=at, dated_by=dated_by, valid_from=valid_from, valid_until=valid_until)

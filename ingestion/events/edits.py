@@ -8,6 +8,7 @@ import asyncio
 from bisect import bisect_right
 from collections import defaultdict, deque
 from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import pairwise
@@ -172,16 +173,17 @@ async def extract_changes(
         origins += [number] * len(changed)
         if edit:
             own = range(*source.own_bytes)
-            statements += [kept.replace(source=number) for kept in edit.kept.statements if kept.start in own]
+            statements += [replace(kept, source=number) for kept in edit.kept.statements if kept.start in own]
             names |= edit.kept.names
 
     extraction = await extractor.extract(parts, author, known)
     if extraction.asks_secrecy and parts != list(sources):  # That may cover what has not changed.
         return await extractor.extract(sources, author, known)
 
-    statements += [found.replace(source=origins[found.source]) for found in extraction.statements]
+    statements += [replace(found, source=origins[found.source]) for found in extraction.statements]
     statements.sort(key=lambda found: (found.source, found.start))
-    return extraction.replace(
+    return replace(
+        extraction,
         statements=statements,
         names=names | extraction.names,
         unread=_join_parts(extraction.unread, origins),
@@ -204,7 +206,7 @@ def select_changed(source: SourceText, edit: Edit) -> list[SourceText]:
     assert source.part is not None
     first, last = source.part
     inside = [(max(start, first), min(end, last)) for start, end in edit.changed if start < last and first < end]
-    return [source.replace(part=part) for part in inside]
+    return [replace(source, part=part) for part in inside]
 
 
 def _split_paragraphs(text: str, now: datetime) -> list[_Paragraph]:
@@ -235,5 +237,5 @@ def _copy_statements(old: _Paragraph, new: _Paragraph) -> Iterator[ExtractedStat
     for statement in old.statements:
         span = statement.span
         assert span is not None
-        copy = statement.replace(span=None)
+        copy = replace(statement, span=None)
         yield ExtractedStatement(statement=copy, source=0, start=span.start + shift, end=span.end + shift)

@@ -5,6 +5,7 @@ IDs and keys depend only on the source and content, never on the order of import
 
 from collections import Counter
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from functools import cached_property
 
@@ -108,7 +109,7 @@ class DocumentItems:
         upload = self._upload
         confidential = build_item_id(item) in self._confidential
         if item.is_direct:
-            upload = upload.replace(project=None)
+            upload = replace(upload, project=None)
 
         revision = self._build_revision(item)
         has_private_statement = any(extracted.statement.private for extracted in statements)
@@ -191,4 +192,4 @@ def add_origin(text: SourceText, source: str, title: str) -> SourceText:
     `source` is the file's format, such as "mail" or "twitter".
     """
     context = title if source in ("mail", "website") else ""
-    return text.replace(context=context, to_assistant=source == "assistant")
+    return replace(text, context=context, to_assistant=source == "assistant")

@@ -4,6 +4,7 @@ Keys depend only on content, never on the order of imports.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from copy import replace
 from datetime import datetime
 
 from ingestion.events.appointments import build_appointment_events
@@ -102,7 +103,7 @@ def mark_private(chunk: NewEvent[ChunkImported], spans: Iterable[ByteRange]) -> 
     if not inside:
         return chunk
     merged = merge_spans([*inside, *chunk.event.private_ranges])
-    return chunk.replace(event=chunk.event.replace(private_ranges=merged))
+    return replace(chunk, event=replace(chunk.event, private_ranges=merged))
 
 
 def _find_private_ranges(document: ParsedDocument) -> list[ByteRange]:

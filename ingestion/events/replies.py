@@ -5,6 +5,7 @@ The links are found once and journaled with each message, so a later reading has
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from copy import replace
 from itertools import groupby
 from typing import NamedTuple
 
@@ -87,7 +88,7 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
         else:
             lines.append(f"{message.author or 'Somebody'}: {_shorten(message.text, _CONTEXT_CHARS)}")
     context = "\n".join([source.context, *lines]).strip()
-    return source.replace(question=question, context=context, is_reply=links.is_recorded)
+    return replace(source, question=question, context=context, is_reply=links.is_recorded)
 
 
 def order_oldest_first(items: Sequence[Item]) -> Sequence[Item]:

@@ -1,6 +1,7 @@
 """The texts of a document to extract from, and the events for what was extracted."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime
 
 from ingestion.events.authorship import is_own_text
@@ -39,7 +40,7 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
 def build_note_source(text: str, written_at: datetime) -> SourceText:
     """Return a calendar note as a text to extract from."""
     source = SourceText(text=text, written_at=written_at, dated_by="header", context=_NOTE_CONTEXT)
-    return source.replace(kind="their own calendar", is_unattributed=True)  # It may be a pasted invitation.
+    return replace(source, kind="their own calendar", is_unattributed=True)  # It may be a pasted invitation.
 
 
 def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRange]:
@@ -58,7 +59,7 @@ def build_statement_events(
     if document.calendar is not None:
         notes = _list_distinct_notes(document)
         extracted = [_place_in_calendar(found, notes[found.source]) for found in extracted]
-        upload = upload.replace(project=None)
+        upload = replace(upload, project=None)
 
     events: list[NewEvent[PreferenceStated]] = []
     for found in extracted:

@@ -3,6 +3,7 @@
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
+from copy import replace
 from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
@@ -68,7 +69,7 @@ class StoredText:
         place = f"{self.sha256}:{statement.origin}:{statement.span.start}"
         if isinstance(self.stored.event, ItemImported) and self.stored.event.confidential:
             place += ":confidential"  # The same file may have had an open version, whose statements were retracted.
-        upload = upload.replace(project=None) if self.is_calendar_note else upload
+        upload = replace(upload, project=None) if self.is_calendar_note else upload
         return build_preference_event(upload, statement, statement.span, place, self.revision)
 
     def select_own(self, index: StatementIndex) -> dict[str, Statement]:
@@ -104,10 +105,10 @@ class StoredText:
 
         if isinstance(stored, ChunkImported):
             page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
-            return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=page))
+            return replace(statement, span=Span(document=stored.sha256, start=start, end=end, page=page))
         if stored.private or stored.confidential:
             statement = statement.make_private(confidential=stored.confidential)
-        return statement.replace(span=Span(document=stored.sha256, start=start, end=end))
+        return replace(statement, span=Span(document=stored.sha256, start=start, end=end))
 
 
 class StatementIndex:
@@ -213,8 +214,8 @@ def _rebuild_items(
                 is_unattributed=not item.own,
             )
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
-            source = add_origin(source, item.source, item.thread).replace(kind=_describe_kind(item), place=place)
-            links = item.links.replace(quote=claims.blank_text(item.links.quote, stored.occurred_at, "upload"))
+            source = replace(add_origin(source, item.source, item.thread), kind=_describe_kind(item), place=place)
+            links = replace(item.links, quote=claims.blank_text(item.links.quote, stored.occurred_at, "upload"))
             yield StoredText(add_context(source, links, messages), item.start, stored)
 
 
@@ -223,8 +224,8 @@ def _select_reported_facts(found: Sequence[ExtractedStatement]) -> Iterator[Extr
     for extracted in found:
         fact = extracted.statement.value
         if isinstance(fact, Knowledge) and fact.text.strip():
-            reported = extracted.statement.replace(value=Knowledge(subject=fact.subject, text=fact.text))
-            yield extracted.replace(statement=reported)
+            reported = replace(extracted.statement, value=Knowledge(subject=fact.subject, text=fact.text))
+            yield replace(extracted, statement=reported)
 
 
 def _describe_kind(item: ItemImported) -> str:

@@ -1,6 +1,7 @@
 """Helpers for building the journal events of an import."""
 
 import hashlib
+from copy import replace
 from datetime import datetime
 
 from pydantic import AwareDatetime, Field
@@ -82,7 +83,7 @@ def build_preference_event(
         place: Identifies the quote in the event's key, in the same way each time that it is imported.
         revision: The item that has the quote, unless the file is a continuous text.
     """
-    located = widen_plain_view(statement).replace(source_file=upload.name, span=span)
+    located = replace(widen_plain_view(statement), source_file=upload.name, span=span)
     event = PreferenceStated(
         statement=located,
         revision=revision,

@@ -5,6 +5,7 @@ order. A `Retracted` event withdraws superseded events: the journal keeps both, 
 """
 
 from collections.abc import Iterable, Sequence, Set
+from copy import replace
 from datetime import UTC
 from hashlib import sha256
 from typing import NamedTuple
@@ -116,13 +117,14 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
 
     first = events[0]
     if current and current.rank > revision.rank:  # It is kept, but without its derived events.
-        late = first.event.replace(revision=revision.replace(arrived_late=True))
-        return [first.replace(event=late)]
+        (item,) = select_events([first], ItemImported, PreferenceStated, SessionSummarised)
+        late = replace(item, revision=replace(revision, arrived_late=True))
+        return [replace(first, event=late)]
 
     times = [at.astimezone(UTC).isoformat() for at in revision.rank]
     earlier = [get_revision(stored_event.event) for stored_event in stored]
     if any(old and old.digest == revision.digest for old in earlier):  # A revert: its old keys were retracted.
-        events = [new.replace(key=f"{new.key}:{hash_parts(*times)[:8]}") for new in events]
+        events = [replace(new, key=f"{new.key}:{hash_parts(*times)[:8]}") for new in events]
     if not active:
         return list(events)
 

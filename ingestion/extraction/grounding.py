@@ -8,6 +8,7 @@ The docstrings of the response's models, such as `Unsure`, are part of the promp
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from difflib import SequenceMatcher
@@ -260,7 +261,7 @@ class GroundedBatch:
         reason = None
         if claim.more.because and isinstance(value, Leaning):
             reason, evidence = self._locate_reason(claim.more.because, evidence)
-        statement = self._build_statement(claim, value, evidence).replace(reason=reason)
+        statement = replace(self._build_statement(claim, value, evidence), reason=reason)
 
         source, start, end = evidence.byte_range
         extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
@@ -304,7 +305,7 @@ class GroundedBatch:
         value = claim.build_value(self.zone)
         if isinstance(value, Allergy) and value.soft and not any(entry.value == value for entry in self.known):
             self.cautions.add("kept_strict")  # Only the person's own edit makes an allergy soft.
-            return value.replace(soft=False)
+            return replace(value, soft=False)
         return value
 
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
@@ -370,12 +371,12 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
     wording = " ".join((claim.wording or "").split())
     if claim.audience in (None, "self") or not wording:
         return statement
-    return statement.replace(audience=claim.audience, wording=wording)
+    return replace(statement, audience=claim.audience, wording=wording)
 
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
     """Make a statement private if it repeats a `known` secret, so that it is not shared with its file."""
-    secrets = (entry.replace(scope=statement.scope) for entry in known if entry.is_secret)
+    secrets = (replace(entry, scope=statement.scope) for entry in known if entry.is_secret)
     return statement.inherit_privacy(
         secret for secret in secrets if identify_claim(secret) == identify_claim(statement)
     )
@@ -391,7 +392,7 @@ def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement
     ]
     stated_at = max([statement.stated_at, *(old.stated_at + _INSTANT for old in unordered)])
     keys = tuple(sorted({old.key for old in replaced}))
-    return statement.replace(supersedes=keys, stated_at=stated_at)
+    return replace(statement, supersedes=keys, stated_at=stated_at)
 
 
 def _guess_sentence(words: str, segments: Sequence[Segment]) -> Segment:

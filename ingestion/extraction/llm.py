@@ -4,6 +4,7 @@ import asyncio
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from copy import replace
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -108,7 +109,7 @@ def _excerpt(segment: Segment) -> str:
 
 def _isolate(segment: Segment, surroundings: Surroundings) -> Segment:
     """Return a copy of a segment that a request shows with nothing but these surroundings."""
-    return _build_segment(segment.parent.source.replace(text=_excerpt(segment), part=None, **surroundings._asdict()))
+    return _build_segment(replace(segment.parent.source, text=_excerpt(segment), part=None, **surroundings._asdict()))
 
 
 async def _request(
@@ -164,7 +165,7 @@ def trim_context(message: SourceText) -> SourceText:
     if message.is_reply or not message.question or has_question_mark(message.context):
         return message
     is_reply = has_question_mark(message.question) or len(message.text) <= _MAX_FRAGMENT_CHARS
-    return message.replace(context="", question=message.question if is_reply else "")
+    return replace(message, context="", question=message.question if is_reply else "")
 
 
 def measure_text(text: str) -> int:

@@ -7,6 +7,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from typing import BinaryIO, override
 from zoneinfo import ZoneInfo
@@ -172,7 +173,7 @@ class AssistantTurns:
             name: The name of the uploaded file.
         """
         document = build_chat_document(name, media_type, "assistant", self._collector, self._options)
-        return document.replace(warnings=self._warnings).with_skipped(self.skipped)
+        return replace(document, warnings=self._warnings).with_skipped(self.skipped)
 
     def _parse_time(self, time: object) -> datetime | None:
         """Parse ISO 8601, or Unix time in seconds or milliseconds. Return None if it is invalid."""
@@ -367,7 +368,7 @@ class AssistantJsonParser(Parser):
                 turns.add(_get_role(message), _read_message(message, turns), time, member)
 
         document = turns.build_document(name, "application/json")
-        return document.replace(saved_by=split_author(get_str(loaded[0], _OWNER))[0])
+        return replace(document, saved_by=split_author(get_str(loaded[0], _OWNER))[0])
 
     @override
     def split(self, name: str, file: BinaryIO, limit: int, sidecar: bytes) -> Iterator[bytes]:

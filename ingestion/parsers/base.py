@@ -3,9 +3,10 @@
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
 from datetime import date, datetime, timedelta
 from enum import IntEnum, StrEnum
-from typing import BinaryIO, Literal, NamedTuple, Self, override
+from typing import BinaryIO, Literal, NamedTuple, override
 
 from pydantic import AwareDatetime, Field
 
@@ -288,9 +289,9 @@ class ParsedDocument(Value):
         """Whether the text renders data fields, and so states no author."""
         return self.source in ("table", "ratings", "contacts")
 
-    def with_skipped(self, counts: Mapping[str, int]) -> Self:
+    def with_skipped(self, counts: Mapping[str, int]) -> ParsedDocument:
         """Return a copy that also reports skipped content, such as `{"Pictures": 2}`. Zero counts are ignored."""
-        return self.replace(skipped=dict(Counter(self.skipped) + Counter(counts)))
+        return replace(self, skipped=dict(Counter(self.skipped) + Counter(counts)))
 
 
 def describe_skipped(counts: Mapping[str, int]) -> list[str]:

@@ -6,6 +6,7 @@ All results are character offsets into the unchanged text.
 
 import re
 from collections.abc import Iterator, Sequence
+from copy import replace
 from enum import StrEnum
 from functools import lru_cache
 
@@ -165,7 +166,7 @@ def _read_line(found: list[Block], text: str, start: int, end: int) -> None:
     elif ENTRY.match(line):
         _append_block(found, text, BlockKind.ENTRY, start, end, start)
     elif _is_continuation(found, text, line):
-        found[-1] = found[-1].replace(end=start + len(line.rstrip()))
+        found[-1] = replace(found[-1], end=start + len(line.rstrip()))
     else:
         _append_block(found, text, BlockKind.PARAGRAPH, start, end, start)
 

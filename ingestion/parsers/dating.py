@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 from contextlib import suppress
+from copy import replace
 from datetime import date, datetime, timedelta
 from pathlib import PurePosixPath
 from zoneinfo import ZoneInfo
@@ -44,7 +45,7 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
         dated = _find_name_date(path.parent.name, latest)
     if dated is None and saved and max(saved) - min(saved) <= _MAX_WRITING_TIME:
         dated = max(saved)  # After a longer time, it may be an old text saved again, or a new one in an old template.
-    return document.replace(dated=dated)
+    return replace(document, dated=dated)
 
 
 def _find_name_date(name: str, latest: date) -> Moment | None:

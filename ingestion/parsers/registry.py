@@ -3,6 +3,7 @@
 import logging
 from collections.abc import Callable, Generator
 from contextlib import contextmanager
+from copy import replace
 from functools import cache
 
 from ingestion.parsers.base import (
@@ -110,7 +111,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
             # Most exports are recognised by their UTF-8 bytes, but Excel and Notepad may have saved them again.
             converted = decode_text(name, data)[0].encode()
             if (specific := find_parser(name, converted)) is not parser:
-                return date_document(specific.parse(name, converted, options), options).replace(text_is_upload=False)
+                return replace(date_document(specific.parse(name, converted, options), options), text_is_upload=False)
 
         return date_document(parser.parse(name, data, options), options)
 

@@ -6,6 +6,7 @@ import json
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any, override
@@ -259,13 +260,13 @@ class TwitterArchiveParser(Parser):
 
         media_type = "application/zip" if is_zip(data) else "text/javascript"
         title = f"Tweets by {display_name} ({handle})" if handle else "Tweets"
-        document = _build_tweet_document(name, media_type, title, tweets, options).replace(saved_by=display_name)
+        document = replace(_build_tweet_document(name, media_type, title, tweets, options), saved_by=display_name)
         if is_zip(data):
             return document
 
         truncated = sum(_TRUNCATED.search(item.text, _MIN_TRUNCATED) is not None for item in document.items)
         warning = f"{truncated:,} long tweets are truncated. Upload the archive's zip for their full text."
-        return document.replace(warnings=(warning,)) if truncated else document
+        return replace(document, warnings=(warning,)) if truncated else document
 
 
 def _match_signature(data: bytes) -> re.Match[bytes] | None:

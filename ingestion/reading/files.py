@@ -7,6 +7,7 @@ of the upload.
 
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence, Set
+from copy import replace
 from datetime import datetime
 from functools import partial
 
@@ -74,7 +75,7 @@ class FileReader:
             await self._stores.schedule_names(self._author.uid)  # A worker can find named entities meanwhile.
 
         projects = await self._stores.registry.list_person_projects(self._author.uid)
-        author = self._author.replace(projects=[(project.id, project.title) for project in projects])
+        author = replace(self._author, projects=[(project.id, project.title) for project in projects])
 
         with bind_scope(transaction=texts[-1].stored.transaction_id):
             known = await list_known()
@@ -110,8 +111,8 @@ class FileReader:
                 asked[index] = names
 
         if len(asked) < len(extraction.doubts):
-            return extraction.replace(doubts=asked)
-        return extraction.replace(cautions=extraction.cautions - {"unclear_author"})
+            return replace(extraction, doubts=asked)
+        return replace(extraction, cautions=extraction.cautions - {"unclear_author"})
 
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
@@ -130,8 +131,11 @@ class FileReader:
             number = numbers.setdefault(text.sha256, len(numbers))
             caption = captions.get(text.sha256)
             place = CAPTION_SOURCE.format(place=text.source.place, caption=caption) if caption else text.source.place
-            yield text.source.mark_imported(self._stores.clock.now()).replace(
-                file=number, project=text.stored.event.project, place=place
+            yield replace(
+                text.source.mark_imported(self._stores.clock.now()),
+                file=number,
+                project=text.stored.event.project,
+                place=place,
             )
 
     async def _commit(
@@ -181,7 +185,7 @@ class FileReader:
         fields = {"person": self._author, "size": 0, "project": project if may_share else None}
         uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
         unclear = {texts[index].sha256 for index in extraction.doubts}
-        uploads |= {sha256: uploads[sha256].replace(project=None) for sha256 in uploads.keys() & unclear}
+        uploads |= {sha256: replace(uploads[sha256], project=None) for sha256 in uploads.keys() & unclear}
         ids = {text.id for text in found}
         keys = await self._queue.list_keys(ids)
 

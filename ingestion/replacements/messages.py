@@ -7,6 +7,7 @@ that made the export, so it may be shifted by the difference between two time zo
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from itertools import batched
 
@@ -37,14 +38,14 @@ async def match_messages(history: FileQueries, document: ParsedDocument) -> Pars
     copies = await _load_copies(history, messages)
     for place, id in zip(places, _choose_ids(messages, copies), strict=True):
         if id != build_item_id(items[place]):
-            items[place] = items[place].replace(key=id)
-    return document.replace(items=items)
+            items[place] = replace(items[place], key=id)
+    return replace(document, items=items)
 
 
 def _drop_key_if_edited(item: Item) -> Item:
     """Make an edited message one of its own. Under its ID, it would replace its earlier wording."""
     is_edited = item.kind == "message" and item.revised_at
-    return item.replace(key="", label=item.label or item.key) if is_edited else item
+    return replace(item, key="", label=item.label or item.key) if is_edited else item
 
 
 async def _load_copies(history: FileQueries, messages: Sequence[Item]) -> _Copies:

@@ -1,6 +1,7 @@
 """Journal a calendar's appointments, each with what the LLM makes of it."""
 
 from collections.abc import Sequence
+from copy import replace
 from itertools import batched
 
 from ingestion.events.appointments import build_appointment_events
@@ -68,5 +69,5 @@ def _identify(new: _Appointment) -> _Series:
 
 def _add_reading(new: _Appointment, reading: AppointmentReading | None) -> _Appointment:
     """Return an appointment's event with its reading. What its calendar calls tentative does not become certain."""
-    busy = new.event.busy.replace(unsure=new.event.busy.unsure or reading == "unsure")
-    return new.replace(event=new.event.replace(busy=busy, reading=reading))
+    busy = replace(new.event.busy, unsure=new.event.busy.unsure or reading == "unsure")
+    return replace(new, event=replace(new.event, busy=busy, reading=reading))

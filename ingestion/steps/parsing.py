@@ -3,6 +3,7 @@
 import asyncio
 import hashlib
 from collections.abc import Sequence
+from copy import replace
 from dataclasses import dataclass
 
 from ingestion.events.authorship import adapt_upload
@@ -68,7 +69,7 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
             "If they are yours, save the file and send it yourself.",
         )
     if job.is_description and not document.dated:
-        document = document.replace(dated=job.uploaded_at)
+        document = replace(document, dated=job.uploaded_at)
     if not job.connection:
         document = await match_messages(stores.open_history(job.person), document)
 
@@ -78,10 +79,10 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     await _store_text(stores, job, document)
 
     upload = await _load_upload(stores, job, person)
-    upload = adapt_upload(document, upload.replace(candidates=earlier.authors))
+    upload = adapt_upload(document, replace(upload, candidates=earlier.authors))
     items = DocumentItems(document, upload, stores.wordpieces)
     await stores.documents.report_speakers(job, items.authorship.speakers)
-    job = job.replace(project=upload.project)
+    job = replace(job, project=upload.project)
 
     chunk_ends = [chunk.event.end for chunk in stored_chunks]
     events = await asyncio.to_thread(build_document_events, document, upload, stores.wordpieces, chunk_ends)

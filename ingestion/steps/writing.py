@@ -4,6 +4,7 @@ The uploader's own texts enter the text queue in the same commit.
 """
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from functools import partial
 from itertools import batched
 
@@ -63,10 +64,12 @@ class FileWriter:
         """
         document, *coverage = self._file.head
         stated = self._build_document_statements()
-        imported = document.event.replace(private_quotes=_list_private_quotes(stated))
         texts = [item.text for item in self._plan.new_items] or [self._file.document.text]
-        imported = imported.replace(hides_limit=any(map(self._claims.hides_limit, texts)))
-        events = [document.replace(event=imported), *coverage, *stated]
+        (imported,) = select_events([document], DocumentImported)
+        imported = replace(
+            imported, private_quotes=_list_private_quotes(stated), hides_limit=any(map(self._claims.hides_limit, texts))
+        )
+        events = [replace(document, event=imported), *coverage, *stated]
         events += map(self._link_to, sorted(self._plan.earlier_files))
 
         stored = await self._journal.append(events, self._job.transaction_id)
@@ -133,7 +136,7 @@ class FileWriter:
         """Build the events for what was found in the continuous text or the calendar notes."""
         found: list[ExtractedStatement] = []
         for index, text in enumerate(self._plan.document_texts):
-            found += [extracted.replace(source=index) for extracted in self._statements.get(text, ())]
+            found += [replace(extracted, source=index) for extracted in self._statements.get(text, ())]
         return build_statement_events(self._file.document, self._file.upload, found)
 
     def _prepare_chunk(
@@ -145,7 +148,7 @@ class FileWriter:
         """
         chunk = self._claims.blank_event(chunk)
         chunk = mark_private(chunk, document.private_quotes)
-        return chunk.replace(event=chunk.event.replace(deferred=is_held_back))
+        return replace(chunk, event=replace(chunk.event, deferred=is_held_back))
 
     async def _commit_chunks(self, chunks: Sequence[NewEvent[ChunkImported]], *, is_queued: bool) -> list[StoredEvent]:
         """Journal chunks, queue the new ones if the text `is_queued`, and return those that were stored before."""

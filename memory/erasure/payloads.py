@@ -1,6 +1,7 @@
 """Finds and rewrites the texts of any event, at any depth, as a record or as a JSON tree."""
 
 from collections.abc import Callable, Iterator, Mapping
+from copy import replace
 from enum import Enum
 from typing import Any, TypeAliasType, cast, get_args
 
@@ -67,7 +68,7 @@ def map_texts[Record: Value](
         value = getattr(record, name)
         # The field's own limit is on the number of items, unless it holds a single text.
         changes[name] = convert(value, name, field.rebuild_annotation() if isinstance(value, str) else field.annotation)
-    return record.replace(**changes)
+    return replace(record, **changes)
 
 
 def _enumerates(annotation: object, value: str) -> bool:

@@ -1,6 +1,7 @@
 """What becomes of a twin's event that refers to erased ones."""
 
 from collections.abc import Container, Mapping, Set
+from copy import replace
 
 from memory.erasure.payloads import collect_strings, dump_event, get_event_id
 from parley.events import JournalEvent
@@ -35,12 +36,12 @@ def prune_superseded(event: JournalEvent, keys: Container[str]) -> JournalEvent:
     """Return an event whose statements supersede only these `keys`. One such as "allergy:peanut" reveals its value."""
 
     def prune(statement: Statement) -> Statement:
-        return statement.replace(supersedes=[key for key in statement.supersedes if key in keys])
+        return replace(statement, supersedes=[key for key in statement.supersedes if key in keys])
 
     if isinstance(event, PreferenceStated):
-        return event.replace(statement=prune(event.statement))
+        return replace(event, statement=prune(event.statement))
     if isinstance(event, Corrected):
-        return event.replace(statements={id: prune(statement) for id, statement in event.statements.items()})
+        return replace(event, statements={id: prune(statement) for id, statement in event.statements.items()})
     return event
 
 
@@ -61,21 +62,21 @@ def strip_erased(event: JournalEvent, erased: Set[str], replaced: Mapping[str, S
         case Retracted():
             ids = [id for id in event.ids if id not in erased]
             restores = [id for id in event.restores if id not in erased]
-            return event.replace(ids=ids, restores=restores) if ids or restores else None
+            return replace(event, ids=ids, restores=restores) if ids or restores else None
         case Forgotten():
             ids = [id for id in event.ids if id not in erased]
-            return event.replace(ids=ids) if ids or event.remainders or event.silenced else None
+            return replace(event, ids=ids) if ids or event.remainders or event.silenced else None
         case Corrected():  # The remaining repetitions stay corrected.
             ids = [id for id in event.ids if id not in erased]
             statements = {id: statement for id, statement in event.statements.items() if id in ids}
-            return event.replace(ids=ids, statements=statements) if ids else None
+            return replace(event, ids=ids, statements=statements) if ids else None
         case EntriesConsolidated():
             categories = {id: category for id, category in event.categories.items() if id not in erased}
-            return event.replace(categories=categories) if categories else None
+            return replace(event, categories=categories) if categories else None
         case Disclosed(record=record):  # Its IDs stay, because the other entries must still find the room.
             stale = {id for id in map(get_event_id, record.named) if id in erased or id in replaced}
             said = [source for source in record.said if get_event_id(source.id) not in stale]
-            return event.replace(record=record.replace(said=said, answer=""))
+            return replace(event, record=replace(record, said=said, answer=""))
         case DisclosureWithdrawn():  # It has only IDs.
             return event
         case SessionSummarised() | ValuesWritten():  # A background job writes it again.

@@ -4,6 +4,7 @@ import sys
 from abc import ABC, abstractmethod
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
+from copy import replace
 from pathlib import Path
 from typing import Any, override
 
@@ -157,7 +158,7 @@ class JournalRewrite(EventRewrite):
         if event == original.event:
             return
 
-        updated = original.replace(event=normalise_event(event))
+        updated = replace(original, event=normalise_event(event))
         rows = await self.fetch_all("replace", id=original.id, payload=encode_payload(event))
         await RoomRow(self._connection, updated).copy_content()
         for stream, ordinal, id, kind in rows:

@@ -1,6 +1,7 @@
 """Takes a person's words out of their twin's events. A server and the library both run this."""
 
 from collections.abc import Callable, Iterable
+from copy import replace
 
 from memory.erasure.payloads import dump_event, get_event_id
 from memory.erasure.references import blank_answer
@@ -31,12 +32,12 @@ async def erase_forgotten(
 
     Those events are erased. One that `stays` is only hidden.
     """
-    final = request.event.replace(awaits_erasure=False)
+    final = replace(request.event, awaits_erasure=False)
     undos = await rewrite.fetch_events("undo_events", stream=request.stream, id=str(request.id))
     for undo in select(undos, Forgotten):
         ids = [event_id for event_id in final.ids if event_id not in undo.event.restores]
-        final = final.replace(ids=ids, remainders=(), silenced=())
-        await rewrite.replace(undo, undo.event.replace(restores=()))
+        final = replace(final, ids=ids, remainders=(), silenced=())
+        await rewrite.replace(undo, replace(undo.event, restores=()))
     await rewrite.replace(request, final)
 
     forgotten = await load_own_events(rewrite, request.stream, final.ids)
@@ -46,7 +47,7 @@ async def erase_forgotten(
 
     await rewrite.blank([str(stored.id) for stored in erased if not isinstance(stored.event, Forgotten)])
     for earlier in select(erased, Forgotten):  # What it silenced must stay silenced.
-        await rewrite.replace(earlier, earlier.event.replace(remainders=()))
+        await rewrite.replace(earlier, replace(earlier.event, remainders=()))
     return final.ids
 
 

@@ -1,7 +1,7 @@
 """Stores uploads, tracks each file from queued to ingested or dead-lettered, and keeps dead letters."""
 
 from collections.abc import Awaitable, Callable, Mapping
-from dataclasses import replace
+from copy import replace
 from datetime import datetime, timedelta
 from typing import Any
 

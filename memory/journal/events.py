@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
+from copy import replace
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -417,7 +418,7 @@ class _EventBatch:
         first: dict[_EventKey, NewEvent] = {}
         for new in events:
             if (new.stream, new.key) not in first:
-                first[new.stream, new.key] = new.replace(event=normalise_event(new.event))
+                first[new.stream, new.key] = replace(new, event=normalise_event(new.event))
         return cls(events, first)
 
     def order_like_events(self, stored: Mapping[_EventKey, StoredEvent]) -> list[StoredEvent]:

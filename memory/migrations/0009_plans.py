@@ -5,6 +5,7 @@ Lines keep their IDs, which open rooms, recommendations and reminders name. Noth
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
+from copy import replace
 from datetime import datetime
 from itertools import groupby
 from typing import Any
@@ -150,7 +151,7 @@ def _list_entries(closings: Sequence[_Closing], marks: Sequence[Any]) -> list[tu
         for line in _list_lines(closing):
             ender = enders.get(line.id)
             if ender and closings.index(ender) < closings.index(closing):  # It was ended before its room repeated it.
-                line = line.replace(state="ended", left_at=ender.at, ended_by=ender.id)
+                line = replace(line, state="ended", left_at=ender.at, ended_by=ender.id)
             if sources[line.id] is closing:
                 lines.append(line)
 
@@ -235,7 +236,7 @@ def _split_choice(question: RoomQuestion, option: Option) -> dict[str, tuple[str
 
     names = [listed.name for listed in question.lists if option in listed.options and len(question.lists) > 1]
     remarks = f" ({' '.join(option.details.split())})" if option.details else ""
-    return {"option": (": ".join([*names[:1], option.label]) + remarks, option.facts.replace(tasks=()))} | tasks
+    return {"option": (": ".join([*names[:1], option.label]) + remarks, replace(option.facts, tasks=()))} | tasks
 
 
 def _split_resolution(question: RoomQuestion, option: Option) -> dict[str, tuple[str, Facts]]:
@@ -283,7 +284,7 @@ async def _turn_into_change(connection: Connection, closing: _Closing, own: Coll
 
     [(stored,)] = await _fetch(connection, "context", stream=stream)
     context = ProjectContext.model_validate(stored)
-    read = ContextRead(context=context.replace(ends=[*(id for id in context.ends if id not in ended), *own]))
+    read = ContextRead(context=replace(context, ends=[*(id for id in context.ends if id not in ended), *own]))
     await _append(connection, stream, closing.at, "upgrade", read)
 
 

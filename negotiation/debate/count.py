@@ -10,6 +10,7 @@ These are pure functions of a `Debate` (`negotiation/debate/state.py`). Start at
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
+from copy import replace
 from typing import Literal
 
 from negotiation.debate.phases import Phase
@@ -303,14 +304,14 @@ def adopt(debate: Debate, result: Result) -> Result:
     Some rooms decide by twins alone, without waiting for people. Twins alone may neither cancel earlier decisions nor
     adopt the proposal of a planner (an outside program), so in those cases the outcome becomes "incomplete".
     """
-    result = result.replace(turnout=None)  # Turnout minus the published agreements would reveal the objections.
+    result = replace(result, turnout=None)  # Turnout minus the published agreements would reveal the objections.
     if debate.proposal is None or result.outcome != "decided":
         return result
 
     resolution = debate.proposal.resolution
     if not debate.config.wait_for_people and (resolution.ends or debate.config.has_planner):
-        return result.replace(outcome="incomplete", provisional=False, is_best_guess=False)
-    return result.replace(adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
+        return replace(result, outcome="incomplete", provisional=False, is_best_guess=False)
+    return replace(result, adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
 
 
 def _list_absent(debate: Debate) -> dict[int, list[str]]:
@@ -393,6 +394,6 @@ def _ask_about_limits(debate: Debate) -> Iterator[Question]:
         if debate.proposal is None:
             whole = "\n".join(question.list_lines(proposal.resolution))
             text = f"The mediator would propose this, but it seems to break a limit of yours:\n{whole}\nIs it possible?"
-            asked = asked.replace(text=text)
+            asked = replace(asked, text=text)
         if asked.id not in answered:
             yield asked

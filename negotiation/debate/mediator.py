@@ -9,7 +9,8 @@ mediator, and every new room is a poll.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol
 
@@ -80,7 +81,7 @@ class Briefing:
 
     def without_passages(self) -> Briefing:
         """Return a copy without the project's notes and conversation, to retry a prompt that the LLM has refused."""
-        return replace(self, project=self.project.replace(notes=(), conversation=()))
+        return replace(self, project=replace(self.project, notes=(), conversation=()))
 
     def has_secret_of(self, person: str) -> bool:
         """Return whether the mediator's input includes a confidential note or private messages of this person."""

@@ -1,6 +1,7 @@
 """The mediator that asks an LLM: what it sends, and the reading of its answers."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -87,7 +88,7 @@ async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitt
     data = {
         "today": _describe_day(question, now),
         "members": list(_name_members(question).values()),
-        "plan": [_present_decision(decision.replace(may_end=True), numbers) for decision in project.decisions],
+        "plan": [_present_decision(replace(decision, may_end=True), numbers) for decision in project.decisions],
         "title": plan.title,
         "proposal": plan.text,
     } | _drop_empty({"diff": plan.diff})
@@ -205,7 +206,7 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     else:
         proposal = _read_new_proposal(briefing, answer)
 
-    proposal = proposal.replace(dissent=answer.dissent.strip() or proposal.dissent)
+    proposal = replace(proposal, dissent=answer.dissent.strip() or proposal.dissent)
     if len(f"{proposal.resolution.details} {proposal.explain()}".split()) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
     return proposal

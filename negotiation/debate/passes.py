@@ -16,7 +16,8 @@ A struck line is never stored. An interrupted pass starts again, and reuses what
 
 import logging
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 
@@ -124,7 +125,7 @@ class Pass:
         said = debate.history.conversation.messages
         read_version = debate.progress.read_version
         unread = [posted.content.id for posted in said if posted.is_own and posted.version > read_version]
-        return debate.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
+        return replace(debate.question, messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
         """Run the debate once, from the twins' positions to a proposal, and return how this run (a pass) ended.
@@ -200,7 +201,7 @@ class Pass:
         standing = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
         turns = {}
         for person in due:
-            question = debate.config.question.replace(cited=debate.list_added(person))
+            question = replace(debate.config.question, cited=debate.list_added(person))
             turns[person] = partial(self.twins.write_position, person, question=question)
         await self.team.speak(standing, turns)
 
@@ -242,7 +243,7 @@ class Pass:
         """
         debate = self._debate
         noted = [source.id for source in debate.get_note(person)]
-        question = self._question.replace(messages=heard, cited=noted)
+        question = replace(self._question, messages=heard, cited=noted)
         rejoinder = await self.twins.try_call(person, lambda twin: twin.write_reply(question))
         if rejoinder is None:
             return []
@@ -459,12 +460,12 @@ class Pass:
             entries: The profile entries from which the twin may argue.
             heard: The debate's messages so far.
         """
-        question = self._question.replace(messages=heard)
+        question = replace(self._question, messages=heard)
         ids = [source.id for source in entries]
         objection = await self.twins.try_call(person, lambda twin: twin.write_objection(question, proposal, ids))
         if objection is None:
             return []
-        return await self.twins.post(objection.replace(replies_to=announce(proposal).id), person, "objection")
+        return await self.twins.post(replace(objection, replies_to=announce(proposal).id), person, "objection")
 
     # A planner's proposal
 
@@ -528,7 +529,7 @@ def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -
     guesses = [said for said in question.messages if said.kind == "guess"]
     replaced = {guess.id for guess in guesses if conversation.find_open_guess(guess.person) is None}
     kept = [said for said in question.messages if not (said.by_twin and replaced & {said.id, said.replies_to})]
-    return question.replace(messages=kept)
+    return replace(question, messages=kept)
 
 
 def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
@@ -540,7 +541,7 @@ def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
     """
     for version in reversed(debate.versions):
         if version.resolution.id == proposal.resolution.id:
-            return version.replace(dissent=proposal.dissent or version.dissent)
+            return replace(version, dissent=proposal.dissent or version.dissent)
     return proposal
 
 

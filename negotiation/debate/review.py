@@ -11,7 +11,8 @@ Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` ca
 
 import math
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 
 from negotiation.debate.exchange import list_told
 from negotiation.debate.mediator import Briefing, Move, Setback
@@ -74,7 +75,7 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
         return DraftToJudge(words=tuple(questions), is_proposal=True, may_strike=may_strike)
     words = (*split_lines(proposal.explain()), *questions)
     draft = DraftToJudge(options=(proposal.resolution,), words=words, picks=proposal.picks, diff=proposal.diff)
-    return draft.replace(is_proposal=True, may_strike=may_strike)
+    return replace(draft, is_proposal=True, may_strike=may_strike)
 
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
@@ -87,7 +88,7 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftT
     verdict on the same decision, if there is one, so that no veto is lost.
     """
     heard = debate.list_heard(person) if draft.may_strike else ()
-    draft = draft.replace(confided=list_told(debate, person), heard=heard)
+    draft = replace(draft, confided=list_told(debate, person), heard=heard)
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
     unknown = TwinVerdicts(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # Earlier decisions still occupy the person's time, except the lines of the plan that this proposal would end.
@@ -95,7 +96,7 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftT
     asked = debate.question
     is_keeping = any(option.keeps_plan for option in draft.options)
     question = asked if is_keeping else asked.with_ends(id for option in draft.options for id in option.ends)
-    question = question.replace(cited=debate.list_cited(person))
+    question = replace(question, cited=debate.list_cited(person))
     return await twins.judge(person, question, draft, before or unknown)
 
 
@@ -190,7 +191,8 @@ async def review_move(
         return CheckedMove(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
 
     is_struck = not struck.isdisjoint(resolution_lines)
-    kept = move.proposal.replace(
+    kept = replace(
+        move.proposal,
         explanation=_remove_lines(move.proposal.explanation, struck),
         concessions=_remove_lines(move.proposal.concessions, struck),
         dissent=_remove_lines(move.proposal.dissent, struck),

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
+from copy import replace
 from dataclasses import dataclass
 
 from negotiation.debate.phases import Phase, Progress
@@ -110,7 +111,7 @@ class Debate:
     def question(self) -> RoomQuestion:
         """The room's question as a twin gets it, which in a planner's room includes the latest text."""
         asked = self.config.question
-        return asked.replace(planned=f"{self.plan.text}\n{self.plan.diff}".strip()) if self.plan else asked
+        return replace(asked, planned=f"{self.plan.text}\n{self.plan.diff}".strip()) if self.plan else asked
 
     @property
     def resolution_id(self) -> str:
@@ -178,7 +179,7 @@ class Debate:
         is_possible = {limit: answer.is_possible for answer in answers for limit in answer.limits}
         refused = [doubt for doubt in verdict.doubts if not is_possible.get(doubt.evidence_id, True)]
         doubts = [doubt for doubt in verdict.doubts if doubt not in refused]
-        return verdict.replace(vetoes=(*verdict.vetoes, *refused), doubts=doubts) if refused else verdict
+        return replace(verdict, vetoes=(*verdict.vetoes, *refused), doubts=doubts) if refused else verdict
 
     def needs_check(self, person: str) -> bool:
         """Return whether a twin has yet to check the proposal with all that it knows."""
@@ -240,7 +241,7 @@ class Debate:
             if known.content.person == person and self._is_current(person, known.as_of):
                 entries |= {source.id: source for source in known.content.entries}
         for id in conversation.collect_taken_back().intersection(entries):
-            entries[id] = entries[id].replace(is_open=False)
+            entries[id] = replace(entries[id], is_open=False)
         return self.drop_refused(entries.values())
 
     def list_added(self, person: str) -> list[str]:

@@ -1,6 +1,7 @@
 """What one reader may see of a debate, and its record. A verdict or a private question is for its person alone."""
 
 from collections.abc import Iterator, Sequence
+from copy import replace
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -136,15 +137,15 @@ class DebateView:
     def complete_record(self, blank: DecisionRecord) -> DecisionRecord:
         """Return a record that has only its title and byline with the proposal's text, and code's one line."""
         if self.proposal is None:
-            return blank.replace(headline=self._write_notice())
+            return replace(blank, headline=self._write_notice())
 
         resolution = self.proposal.resolution
         headline = self._debate.config.complete_title(resolution.label)
         text = f"{resolution.details}\n\n{self.proposal.explain()}".strip()
-        record = blank.replace(headline=headline, text=text, written_by=self._name_author())
+        record = replace(blank, headline=headline, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
-            return record.replace(headline=self._write_notice(), text=f"**{headline}**\n\n{text}")
-        return record.replace(count=f"{self._write_notice()} {self._write_count()}".strip())
+            return replace(record, headline=self._write_notice(), text=f"**{headline}**\n\n{text}")
+        return replace(record, count=f"{self._write_notice()} {self._write_count()}".strip())
 
     def _name_author(self) -> Literal["mediator", "planner"]:
         return "planner" if self._debate.config.is_plan else "mediator"

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
+from copy import replace
 from datetime import datetime
 from typing import NamedTuple
 
@@ -101,7 +102,7 @@ def _list_lines(
                 lifetime=part.lifetime,
                 absent=sorted(gone.union(*missing)),
             )
-            lines.append(line.replace(is_offered=line.owner is not None and line.owner not in ending.agreed))
+            lines.append(replace(line, is_offered=line.owner is not None and line.owner not in ending.agreed))
     return lines
 
 
@@ -125,7 +126,7 @@ def _restore_replaced(decision: Decision, challenged: Decision, plan: ProjectPla
         lines.append(copy)
     if not lines:
         return decision
-    return decision.replace(title=sources[0].title, timezone=sources[0].timezone, makers=sorted(makers), lines=lines)
+    return replace(decision, title=sources[0].title, timezone=sources[0].timezone, makers=sorted(makers), lines=lines)
 
 
 def _derive_line_id(room: str, number: int) -> str:
@@ -147,7 +148,7 @@ def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
     facts = option.facts
     dues = facts.list_recurring_costs() if facts.meetings or facts.tasks else ()
     own_lines = [_describe_alone(question, fact) for fact in Facts(tasks=facts.tasks, costs=dues).split()]
-    rest = facts.replace(costs=[cost for cost in facts.costs if cost not in dues])
+    rest = replace(facts, costs=[cost for cost in facts.costs if cost not in dues])
     if len(facts.tasks) == 1 and (not option.details or option.label == facts.tasks[0].label):  # It is only that task.
         return [own_lines[-1]._replace(facts=rest), *own_lines[:-1]]
 
@@ -156,7 +157,7 @@ def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
     remarks = f" ({' '.join(option.details.split())})" if option.details else ""
     text = ": ".join([*names[:1], option.label]) + remarks
     is_lasting = any(listed.is_lasting for listed in lists)
-    return [_Part(text, rest.replace(tasks=()), is_for_occasion=not is_lasting), *own_lines]
+    return [_Part(text, replace(rest, tasks=()), is_for_occasion=not is_lasting), *own_lines]
 
 
 def _split_resolution(config: RoomConfig, option: Option) -> list[_Part]:

@@ -1,5 +1,6 @@
 """A member who did not answer in person can put a debate's decision to its people again. Nothing here reads a store."""
 
+from copy import replace
 from datetime import datetime, timedelta
 
 from negotiation.records import escape_markdown
@@ -63,13 +64,13 @@ def build_challenge(config: RoomConfig, ledger: Ledger) -> list[NewEvent]:
 
     points = "\n".join(f"- {escape_markdown(line.text)}" for line in decision.holding)
     keep = make_resolution(KEEP_AS_IT_IS, points, join_facts([line.facts for line in decision.holding]))
-    proposal = Proposal(resolution=keep.replace(keeps_plan=True), explanation=_EXPLANATION)
+    proposal = Proposal(resolution=replace(keep, keeps_plan=True), explanation=_EXPLANATION)
 
     opening = build_opening(config)
     return [
         opening,
-        opening.replace(key="challenged", event=ProposalMade(proposal=proposal)),
-        opening.replace(key="challenged:post", event=MessageWritten(message=announce(proposal))),
+        replace(opening, key="challenged", event=ProposalMade(proposal=proposal)),
+        replace(opening, key="challenged:post", event=MessageWritten(message=announce(proposal))),
         *ledger.build_events(
             DecisionChallenged(decision=decision.room_id, room=question.room),
             f"challenged:{decision.room_id}",

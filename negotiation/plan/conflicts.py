@@ -4,6 +4,7 @@ A conflict follows from the room's events and the present profile. Nothing is st
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
@@ -139,12 +140,12 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
     lists = []
     for listed in question.lists:
         options = [option for option in listed.options if option in result.adopted or listed.is_motion]
-        lists.append(listed.replace(options=options))
+        lists.append(replace(listed, options=options))
 
     checks = [round.checks[person] for person in question.participants if person in round.checks]
     return Closing(
         at=stored.occurred_at,
-        question=question.replace(lists=lists, context=(), description="", searches=()),
+        question=replace(question, lists=lists, context=(), description="", searches=()),
         adopted=result.adopted,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,
@@ -165,16 +166,16 @@ def build_decision_query(
     """
     options = []
     if decision:
-        decision = decision.replace(makers=(*decision.makers, person))
+        decision = replace(decision, makers=(*decision.makers, person))
         attended = {meeting for line in decision.holding for meeting in decision.select_facts(line, person).meetings}
         for option in decision.trim(closing.adopted):
             meetings = [meeting for meeting in option.facts.meetings if meeting in attended]
             stays_away = option.facts.meetings and not meetings and not option.details
             if not stays_away:
-                options.append(option.replace(facts=option.facts.replace(meetings=meetings)))
+                options.append(replace(option, facts=replace(option.facts, meetings=meetings)))
 
     return ConflictQuery(
-        question=closing.question.replace(context=asked.context, description=asked.description),
+        question=replace(closing.question, context=asked.context, description=asked.description),
         options=tuple(options),
         known_limits=closing.known_limits.get(person, ()),
     )

@@ -1,6 +1,7 @@
 """What one person has told a poll themselves: marks, answers about limits, and what they leave to their twin."""
 
 from collections.abc import Iterable
+from copy import replace
 from dataclasses import dataclass, field
 
 from negotiation.room_state.limits import correct_verdict
@@ -53,18 +54,18 @@ class Answers:
         if mark is None:
             return verdict
 
-        verdict = verdict.replace(rating=mark.rating)
+        verdict = replace(verdict, rating=mark.rating)
         if self.favours(mark.option):
             vetoes = [breach for breach in verdict.vetoes if breach.evidence_id not in mark.despite]
             doubts = [breach for breach in verdict.doubts if breach.evidence_id not in mark.despite]
-            return verdict.replace(vetoes=vetoes, doubts=doubts, misses=())
+            return replace(verdict, vetoes=vetoes, doubts=doubts, misses=())
         if not self.refuses(mark.option):
             return verdict
 
         vetoes = [*verdict.vetoes, *verdict.doubts]
         if not vetoes and (own_veto or mark.despite):
             vetoes = [own_veto or Breach(evidence_id=OWN_WORD)]
-        return verdict.replace(vetoes=vetoes, doubts=())
+        return replace(verdict, vetoes=vetoes, doubts=())
 
 
 def read_answers(given: Iterable[Submission]) -> Answers:
@@ -81,7 +82,7 @@ def read_answers(given: Iterable[Submission]) -> Answers:
             case LimitAnswered(question=question, option=option):
                 answers.limits = [*(said for said in answers.limits if said.question != question), submission]
                 if not submission.is_possible and answers.favours(option):
-                    answers.marks[option] = answers.marks[option].replace(despite=())
+                    answers.marks[option] = replace(answers.marks[option], despite=())
             case LeftToTwin(options=None):
                 answers.has_delegated = True
             case LeftToTwin(options=tuple(options)):

@@ -1,6 +1,7 @@
 """The ballot: the form on which a person marks a poll's options, and how a filled one is read as a vote."""
 
 from collections.abc import Collection, Mapping
+from copy import replace
 from zoneinfo import ZoneInfo
 
 from negotiation.poll.answers import NO_BELOW, RATINGS, find_answer, list_rows
@@ -36,8 +37,8 @@ class Ballot:
         self._check = stored if stored and stored.verdicts else predicted
 
         shows = VisibleRoom(history, Reader(person, insider=True)).shows_option
-        lists = [listed.replace(options=tuple(filter(shows, listed.options))) for listed in poll.question.lists]
-        self.question = poll.question.replace(lists=lists)
+        lists = [replace(listed, options=tuple(filter(shows, listed.options))) for listed in poll.question.lists]
+        self.question = replace(poll.question, lists=lists)
         self._open = {listed.name for listed in poll.question.lists if listed.is_open and listed.kind != "tasks"}
 
     def require_poll(self) -> None:
@@ -100,7 +101,7 @@ class Ballot:
             option = known.setdefault(idea.label.casefold(), idea)
             proposed[name] = (option,)
             ratings[option.id] = MAX_RATING
-        return self._cast({}, ratings).replace(proposed=proposed)
+        return replace(self._cast({}, ratings), proposed=proposed)
 
     def read_scores(self, favourite: str | None, scores: Mapping[str, float]) -> Vote:
         """Read a `favourite` and `scores` from 0 to 5, by option ID or label. The favourite's rivals count as neutral.

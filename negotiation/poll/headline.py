@@ -1,6 +1,7 @@
 """The headline of a poll's record: what it decided and how firmly, or what leads and what it waits for."""
 
 from collections.abc import Sequence
+from copy import replace
 
 from negotiation.poll.state import get_turnout
 from negotiation.poll.view import PollView
@@ -89,7 +90,7 @@ def _label_result(history: RoomHistory, result: Result) -> str:
     """Return the labels of what is adopted. Among several lists, a yes or a no says what it answers."""
     lists = history.get_config().question.lists
     answers = {
-        option.id: option.replace(text=f"{listed.name} ({option.bare_label})")
+        option.id: replace(option, text=f"{listed.name} ({option.bare_label})")
         for listed in lists
         if listed.is_motion and len(lists) > 1
         for option in listed.options

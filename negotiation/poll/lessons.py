@@ -1,5 +1,7 @@
 """Finds what twins should learn from a poll's input. `actors/advising/learning.py` turns that into their events."""
 
+from copy import replace
+
 from negotiation.poll.state import Poll
 from negotiation.room_state.state import RoomHistory
 from parley.rooms.lessons import Lesson, LimitLesson, PredictionLesson, VoteLesson
@@ -26,7 +28,7 @@ def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesso
     lists = []
     for listed in question.lists:
         ideas = [idea for idea in submission.proposed.get(listed.name, ()) if idea not in question.options]
-        lists.append(listed.replace(options=(*listed.options, *ideas)))
+        lists.append(replace(listed, options=(*listed.options, *ideas)))
 
     earlier = [vote for vote in history.get_submissions().select(Vote) if vote.person == submission.person]
-    return VoteLesson(submission, question.replace(lists=lists), check, why, earlier[-1] if earlier else None)
+    return VoteLesson(submission, replace(question, lists=lists), check, why, earlier[-1] if earlier else None)

@@ -1,6 +1,7 @@
 """Decide one list of a poll: set aside what cannot win, apply the voting rule, and see whether the unknown matters."""
 
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -38,7 +39,7 @@ class ListDecision:
 
     def drop_picks(self) -> ListDecision:
         """Return it as a list that adopts nothing and is not left open, because another list has settled the matter."""
-        return ListDecision(self.result.replace(outcome="decided", picked=(), tied=(), note=""))
+        return ListDecision(replace(self.result, outcome="decided", picked=(), tied=(), note=""))
 
 
 class ListCount:
@@ -218,7 +219,7 @@ class ListCount:
         checks = {}
         for person in poll.voters:
             verdicts = [self._verdicts[option.id][person] for option in self._listed.options]
-            checks[person] = poll.get_check(person).replace(verdicts=verdicts)
+            checks[person] = replace(poll.get_check(person), verdicts=verdicts)
 
         split = split_tasks(poll.question, self._listed, checks, poll.config.make_rng("tasks"))
         owners = {id: option.facts.tasks[0].owner for id, option in zip(self._options, split.options, strict=False)}

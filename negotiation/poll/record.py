@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from copy import replace
 from textwrap import shorten
 
 from negotiation.poll.headline import REASONS_FOR_NONE, begin_sentence, write_headline
@@ -69,20 +69,20 @@ _PLAIN_RULES = ("star", "approval")
 def complete_record(history: RoomHistory, reader: Reader, blank: DecisionRecord) -> DecisionRecord:
     """Return a record that has only its title and byline with the poll's result, in any state of the room."""
     view = PollView(history, replace(reader, person=None))
-    record = blank.replace(headline=write_headline(view))
+    record = replace(blank, headline=write_headline(view))
     result = view.result
 
     lines: dict[SectionName, Iterable[str]] = {}
     if result and result.tally and not history.is_cancelled and all(map(view.shows_option, result.adopted)):
         writer = _Writer(view, result)
         lines = writer.collect_lines()
-        record = record.replace(count=writer.write_count_line())
+        record = replace(record, count=writer.write_count_line())
 
     sections = []
     for name, title in (_OPEN_TITLES if history.status == "open" else _TITLES).items():
         if kept := tuple(filter(None, dict.fromkeys(lines.get(name, ())))):
             sections.append(RecordSection(name=name, title=title, lines=kept))
-    return record.replace(sections=sections)
+    return replace(record, sections=sections)
 
 
 class _Writer:

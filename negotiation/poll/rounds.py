@@ -8,6 +8,7 @@ closes, so they can neither hold it up nor pass their costs on. The opener pays 
 
 import asyncio
 from collections.abc import Collection, Sequence
+from copy import replace
 from functools import partial
 from itertools import compress
 
@@ -80,7 +81,7 @@ class PollRound:
 
         closed_by = self._find_close_reason(result)
         if self._config.is_secret and closed_by is None:
-            result = result.replace(questions=list(ask_blindly(self._read_poll())))
+            result = replace(result, questions=list(ask_blindly(self._read_poll())))
 
         poll = self._read_poll()
         answered = [person for person in self._people if poll.find_response(person) in ("voted", "accepted")]
@@ -169,8 +170,8 @@ class PollRound:
     async def _speak(self, people: Sequence[str], opened: Sequence[OptionList]) -> None:
         """Have these people's twins write their positions in the team, with ideas for the `opened` lists."""
         question = self._config.question
-        lists = [listed.replace(takes_ideas=True) if listed in opened else listed for listed in question.lists]
-        write = partial(self._twins.write_position, question=question.replace(lists=lists))
+        lists = [replace(listed, takes_ideas=True) if listed in opened else listed for listed in question.lists]
+        write = partial(self._twins.write_position, question=replace(question, lists=lists))
         if turns := {person: partial(write, person) for person in self._twins.list_present(people)}:
             await self._chat(self._twins.list_present(self._people)).speak(list_heard(self._history), turns)
 
@@ -259,7 +260,7 @@ class PollRound:
             if renewals < MAX_RENEWALS:
                 await self._judge(outdated)
             else:
-                failed = [checks[person].replace(llm_failure="failed") for person in outdated]
+                failed = [replace(checks[person], llm_failure="failed") for person in outdated]
                 await self._journal.write(*(VerdictsGiven(check=check) for check in failed))
         return True
 

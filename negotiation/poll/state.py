@@ -1,7 +1,7 @@
 """A poll's state: its options, and everybody's verdicts with their own marks applied. Nothing here reads a clock."""
 
 from collections.abc import Collection
-from dataclasses import replace
+from copy import replace
 from functools import cached_property
 
 from negotiation.poll.answers import OWN_WORD, Answers, list_rows, read_answers
@@ -57,7 +57,7 @@ class Poll:
 
         motions = (listed for listed in self.question.lists if option in listed.options)
         rating = next((self.get_verdict(person, listed.options[0]).rating for listed in motions), None)
-        return verdict.replace(rating=None if rating is None else MAX_RATING - rating)
+        return replace(verdict, rating=None if rating is None else MAX_RATING - rating)
 
     def is_unchecked(self, person: str) -> bool:
         """Return whether a person's twin, or its LLM, has not answered."""
@@ -122,5 +122,5 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
 
     latest = Poll(history).count_turnout(history.get_config().question.participants)
     if turnout and latest:  # Only a count knows who still has access.
-        return latest.replace(expected=turnout.expected and max(turnout.expected, latest.answered))
+        return replace(latest, expected=turnout.expected and max(turnout.expected, latest.answered))
     return latest

@@ -1,6 +1,7 @@
 """Make the lists that were read or given fit for a room, and refuse those that cannot be."""
 
 from collections.abc import Sequence
+from copy import replace
 from graphlib import CycleError, TopologicalSorter
 from itertools import count
 
@@ -38,7 +39,7 @@ def prepare_lists(lists: Sequence[OptionList], period: Period | None, request: P
             options.append(make_option(f"{label}\n{option.details}", option.facts))
         if listed.kind == "tasks":
             options = _complete_tasks(options, period, request)
-        prepared.append(listed.replace(name=_claim(fit_title(listed.name, 195), names), options=options))
+        prepared.append(replace(listed, name=_claim(fit_title(listed.name, 195), names), options=options))
     return tuple(prepared)
 
 
@@ -97,13 +98,14 @@ def _complete_tasks(options: Sequence[Option], period: Period | None, request: P
         if days and days.end < request.today:
             raise RequestError(f"the days of {option.label!r} are past", what_to_do="give a later last day")
 
-        task = task.replace(
+        task = replace(
+            task,
             label=option.label,
             days=days,
             after=_find_others(task.after, option, options),
             not_same_person=_find_others(task.not_same_person, option, options),
         )
-        completed.append(make_option(option.text, option.facts.replace(tasks=(task,))))
+        completed.append(make_option(option.text, replace(option.facts, tasks=(task,))))
 
     try:
         TopologicalSorter({option.label: option.facts.tasks[0].after for option in completed}).prepare()

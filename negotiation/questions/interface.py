@@ -1,6 +1,7 @@
 """The question parsing interface."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from datetime import date, datetime
 from typing import Literal, Protocol
 from zoneinfo import ZoneInfo
@@ -112,16 +113,16 @@ class ParsedQuestion(Value):
             if not meeting.is_whole_days(written := ZoneInfo(self.timezone)):
                 return meeting
             start, end = (time.astimezone(written).replace(tzinfo=zone) for time in (meeting.start, meeting.end))
-            return meeting.replace(start=start, end=end)
+            return replace(meeting, start=start, end=end)
 
         lists = []
         for listed in self.lists:
             options = []
             for option in listed.options:
-                facts = option.facts.replace(meetings=list(map(move, option.facts.meetings)))
+                facts = replace(option.facts, meetings=list(map(move, option.facts.meetings)))
                 options.append(make_option(option.text, facts))
-            lists.append(listed.replace(options=options))
-        return self.replace(lists=lists)
+            lists.append(replace(listed, options=options))
+        return replace(self, lists=lists)
 
 
 class QuestionParser(Protocol):

@@ -1,5 +1,6 @@
 """The `parse` job: read a question, or suggest some."""
 
+from copy import replace
 from dataclasses import dataclass
 from typing import override
 
@@ -36,7 +37,7 @@ class LlmParser(QuestionParser):
 
         # People can vote on listed options, also during an outage.
         unused = ("any time, price or rule, since the LLM could not read them",)
-        return take_as_given(request).replace(unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
+        return replace(take_as_given(request), unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
 
 
 class PlanParser(QuestionParser):

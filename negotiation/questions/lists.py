@@ -1,6 +1,7 @@
 """Build lists from typed values. Both parsers use this, so they give the same options and time slots."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import date, time, timedelta
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -59,10 +60,10 @@ def merge_list(given: ListRequest, read: OptionList) -> OptionList:
     if given.options:
         options = [_merge_option(*pair) for pair in zip(given.list_options(), read.options, strict=True)]
     if options and all(any(task.owner is None for task in option.facts.tasks) for option in options):
-        read = read.replace(kind="tasks")
+        read = replace(read, kind="tasks")
     if given.kind == "choice" and read.kind == "times" and options:  # A choice among mere times is a list of times.
-        given = given.replace(kind="times")
-    return read.replace(options=options, **given.model_dump(exclude={"options"}, exclude_none=True))
+        given = replace(given, kind="times")
+    return replace(read, options=options, **given.model_dump(exclude={"options"}, exclude_none=True))
 
 
 def _merge_option(given: OptionRequest, read: Option) -> Option:

@@ -1,5 +1,6 @@
 """Read a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
+from copy import replace
 from datetime import time
 from functools import partial
 from typing import Annotated, Literal
@@ -137,7 +138,7 @@ def _present_list(given: ListRequest) -> dict[str, object]:
 
 def _read_answer(request: ParseRequest, answer: QuestionOutput) -> ParsedQuestion:
     """Check and convert the model's answer. Raises ValueError with what it has to correct."""
-    request = request.replace(timezone=answer.timezone or request.timezone)
+    request = replace(request, timezone=answer.timezone or request.timezone)
     names = request.participants
     source = f"{request.question}\n{request.description}"
 
@@ -191,7 +192,7 @@ def _read_given(given: ListRequest, output: ListOutput, answer: QuestionOutput, 
     if labels and labels != [split_words(option.label) for option in output.options]:
         raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
 
-    output = output.replace(kind=given.kind or output.kind)
+    output = replace(output, kind=given.kind or output.kind)
     return merge_list(given, _read_list(output, answer, request, is_given=bool(labels)))
 
 
@@ -212,10 +213,10 @@ def _read_list(
         if not (is_given or is_motion or is_named or option.facts.meetings):  # A label may name a date of a series.
             raise ValueError(f"{option.label!r} is not in the question; use only its words")
         facts = _read_facts(option.facts, request)
-        facts = facts.replace(meetings=facts.meetings or occasion)
+        facts = replace(facts, meetings=facts.meetings or occasion)
         if output.kind == "tasks":
             task = next(iter(facts.tasks), Task(label=option.label))
-            facts = facts.replace(tasks=[task.replace(after=option.after, not_same_person=option.not_same_person)])
+            facts = replace(facts, tasks=[replace(task, after=option.after, not_same_person=option.not_same_person)])
         if option.opts_out or (is_motion and options):
             facts = Facts()
 

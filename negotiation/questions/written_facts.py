@@ -1,6 +1,7 @@
 """The facts of an option as an LLM writes them, with names and local times, and their conversion to `Facts`."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from datetime import date, datetime
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -80,7 +81,7 @@ class WrittenFacts(Value):
         find = partial(find_point, resolution.details)
         stated_in = [find(fact.line) for kind in Facts.model_fields for fact in getattr(self, kind)]
         for_occasion = sorted(set(map(find, self.only_for_the_occasion)) - {0})
-        return resolution.replace(stated_in=stated_in if any(stated_in) else (), for_occasion=for_occasion)
+        return replace(resolution, stated_in=stated_in if any(stated_in) else (), for_occasion=for_occasion)
 
 
 def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, zone: ZoneInfo) -> Facts:

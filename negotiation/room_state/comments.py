@@ -1,5 +1,6 @@
 """Give a comment to its author's twin, which learns from it, or take it back."""
 
+from copy import replace
 from datetime import datetime
 from itertools import takewhile
 
@@ -31,8 +32,9 @@ def _copy_words(history: RoomHistory, said: Message | WordsConfided) -> WordsPos
     config = history.get_config()
     words = WordsPosted(project=config.question.project, room=config.question.room, comment=said.id, text=said.text)
     if isinstance(said, WordsConfided):
-        return words.replace(about=_quote_answered(history, said))
-    return words.replace(
+        return replace(words, about=_quote_answered(history, said))
+    return replace(
+        words,
         is_for_project=config.open_to_members and not config.question.admits_guests,
         context=_list_context(history, said),
         pasted=find_block_quotes(said.text),

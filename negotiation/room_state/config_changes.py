@@ -1,6 +1,7 @@
 """How submissions change a room's configuration, and whether a person can join or leave."""
 
 from collections.abc import Iterable, Sequence
+from copy import replace
 from datetime import datetime
 
 from parley.errors import RequestError
@@ -34,7 +35,7 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
         elif isinstance(submission, GuestsAdmitted):
-            config = config.replace(question=config.question.replace(admits_guests=True))
+            config = replace(config, question=replace(config.question, admits_guests=True))
     return _apply_joins(config, joins)
 
 
@@ -57,7 +58,7 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
             optional.add(join.person)
 
     removed = [person for person in config.removed if person not in people]
-    joined = config.replace(names=names, removed=removed)
+    joined = replace(config, names=names, removed=removed)
     return _set_participants(joined, people, optional)
 
 
@@ -75,9 +76,9 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
         case ListsReviewed(lists=lists):
             return config.apply_review(lists)
         case GroupSizeChanged(expected=expected):
-            return config.replace(expected=expected, wait_for_people=True)
+            return replace(config, expected=expected, wait_for_people=True)
         case DeadlineChanged() | Reopened(closes_at=datetime()) | Objected(is_veto=True):  # Only its person lifts that.
-            return config.replace(wait_for_people=True)
+            return replace(config, wait_for_people=True)
         case AttendanceChanged(kind="optional", person=person) if person in people:
             return _set_participants(config, people, optional | {person})
         case AttendanceChanged(kind="required", person=person) if person in people:
@@ -101,10 +102,12 @@ def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfi
     removed = set(config.removed)
     optional = set(config.optional)
     if isinstance(departure, Removed) and not departure.discards_vetoes:
-        return _set_participants(config, people - {person}, optional).replace(removed=sorted(removed | {person}))
+        return replace(_set_participants(config, people - {person}, optional), removed=sorted(removed | {person}))
     if isinstance(departure, Removed):
-        config = config.replace(discarded=sorted({*config.discarded, person}))
-    return _set_participants(config, people - {person}, optional - {person}).replace(removed=sorted(removed - {person}))
+        config = replace(config, discarded=sorted({*config.discarded, person}))
+    return replace(
+        _set_participants(config, people - {person}, optional - {person}), removed=sorted(removed - {person})
+    )
 
 
 def check_can_join(config: RoomConfig) -> None:
@@ -153,8 +156,8 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
     names = {person: config.names.get(person, person) for person in sorted(people)}
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     may_miss = tuple(sorted(optional))
-    question = before.replace(participants=tuple(names), names=names, hours=hours, optional=may_miss)
+    question = replace(before, participants=tuple(names), names=names, hours=hours, optional=may_miss)
 
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
     quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
-    return config.replace(question=question, optional=may_miss, quorum=quorum)
+    return replace(config, question=question, optional=may_miss, quorum=quorum)

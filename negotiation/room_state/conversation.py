@@ -4,6 +4,7 @@ A withdrawal hides what it names, and all that an LLM wrote from the room's word
 """
 
 from collections.abc import Collection, Mapping
+from copy import replace
 from dataclasses import dataclass
 from typing import Any
 
@@ -260,13 +261,13 @@ class Conversation:
         earlier = self.openings.get(opening.person)
         self.opened_at[person] = version
         if earlier and opening.is_absent:
-            self.openings[person] = earlier.replace(importing=False, llm_failure=None)
+            self.openings[person] = replace(earlier, importing=False, llm_failure=None)
             return
 
         is_posted = opening.mode != "only_vote" and not self.has_taken_over(person)
         self.openings[person] = opening
         if earlier and opening.llm_failure:
-            self.openings[person] = opening.replace(position=earlier.position)
+            self.openings[person] = replace(opening, position=earlier.position)
         elif person not in self._spoken:
             self._guesses.pop(person, None)
 

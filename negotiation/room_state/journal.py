@@ -4,6 +4,7 @@ import asyncio
 import logging
 import sys
 from collections.abc import Callable, Collection, Coroutine, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from typing import Any
 
@@ -179,7 +180,7 @@ class RoomJournal:
         for place, event in enumerate(events, self.history.version + 1):
             at = next_timestamp(self.clock, at)
             new_events.append(NewEvent(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
-        await self._append(new_events, [new.replace(occurred_at=at) for new in related])
+        await self._append(new_events, [replace(new, occurred_at=at) for new in related])
 
     async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""

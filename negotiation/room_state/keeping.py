@@ -4,10 +4,11 @@ It is added whenever the poll is read, and never stored with the organiser's lis
 """
 
 from collections.abc import Sequence
+from copy import replace
 
 from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, Option, OptionList, make_option
 
-_KEEP = make_option(KEEP_AS_IT_IS).replace(keeps_plan=True)
+_KEEP = replace(make_option(KEEP_AS_IT_IS), keeps_plan=True)
 KEEPING_LIST = OptionList(name="instead of a change", options=(_KEEP,))
 """Beside a list of tasks, on which nothing wins. The plan is then kept unless most refuse that."""
 
@@ -17,12 +18,12 @@ def offer_to_keep(lists: Sequence[OptionList]) -> list[OptionList]:
     for index, listed in enumerate(lists):
         options = [option for option in listed.options if option.label.casefold() != KEEP_AS_IT_IS.casefold()]
         if own := _find_own(listed, options):  # Beside a second one, a vote for it would end the lines.
-            options[options.index(own)] = _KEEP.replace(id=own.id, text=f"{own.label}\n{KEEP_AS_IT_IS}")
+            options[options.index(own)] = replace(_KEEP, id=own.id, text=f"{own.label}\n{KEEP_AS_IT_IS}")
         elif listed.kind != "tasks" and len(options) < MAX_OPTIONS:
             options.append(_KEEP)
         else:
             continue
-        return [*lists[:index], listed.replace(options=options), *lists[index + 1 :]]
+        return [*lists[:index], replace(listed, options=options), *lists[index + 1 :]]
     return [*lists, KEEPING_LIST]
 
 

@@ -1,6 +1,7 @@
 """Ask a person whether an option is possible for them despite a limit, and apply their answer to a verdict."""
 
 from collections.abc import Iterable, Iterator
+from copy import replace
 
 from parley.errors import RequestError
 from parley.identity import derive_id
@@ -23,7 +24,7 @@ def correct_verdict(verdict: Verdict, answers: Iterable[LimitAnswered]) -> Verdi
         settled = [cited.get(limit, Breach(evidence_id=limit)) for limit in answer.limits]
         vetoes = [breach for breach in verdict.vetoes if breach.evidence_id not in answer.limits]
         doubts = [breach for breach in verdict.doubts if breach.evidence_id not in answer.limits]
-        verdict = verdict.replace(vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
+        verdict = replace(verdict, vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
     return verdict
 
 

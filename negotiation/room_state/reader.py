@@ -1,5 +1,6 @@
 """Who reads a room, and which of its words they may see. A note is for its person alone."""
 
+from copy import replace
 from dataclasses import dataclass
 
 from negotiation.room_state.state import RoomHistory
@@ -89,13 +90,16 @@ class VisibleRoom:
         """Convert a message into its public form for this reader, with its author's name."""
         if message.person == MEDIATOR:
             voice = "planner" if self._config.is_plan else "mediator"
-            return publish_message(message, "", None).replace(
-                text=self._config.complete_title(message.text), voice=voice, label=f"The {self._config.proposer}"
+            return replace(
+                publish_message(message, "", None),
+                text=self._config.complete_title(message.text),
+                voice=voice,
+                label=f"The {self._config.proposer}",
             )
 
         name = self._config.format_names([message.person])
         published = publish_message(message, name, self.reader.person)
         answered = self._conversation.find_message(message.replies_to) if message.kind == "reply" else None
         if answered and answered.person != MEDIATOR:
-            return published.replace(to=self._config.format_names([answered.person]))
+            return replace(published, to=self._config.format_names([answered.person]))
         return published

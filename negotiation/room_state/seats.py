@@ -1,6 +1,7 @@
 """Who has a seat in a room, who gets one, and whom it cannot do without. Nothing here reads a store."""
 
 from collections.abc import Sequence
+from copy import replace
 from typing import Literal
 
 from negotiation.room_state.config_changes import (
@@ -77,7 +78,7 @@ def build_seat_events(
     if earlier >= _MAX_RETURNS:
         raise RequestError("This person has left the question too often.", 409, "Ask it again as a new question.")
 
-    named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
+    named = replace(join, name=name_newcomers({join.person: join.name}, config)[join.person])
     key = derive_id("seat", join.person, str(earlier)).hex
     events = build_submission_events(history, named, key, clock)
     seated = len(config.question.participants)

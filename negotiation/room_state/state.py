@@ -5,8 +5,8 @@ A room consists of rounds: a submission leads to a new one. A round takes over t
 
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
-from copy import copy
-from dataclasses import dataclass, field, replace
+from copy import copy, replace
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from itertools import chain
 from typing import Literal, assert_never
@@ -279,7 +279,7 @@ class RoomHistory:
         context = self.get_context(round)
         if context is config.question.project_context:
             return config
-        self._configs[count] = config.replace(question=config.question.with_context(context))
+        self._configs[count] = replace(config, question=config.question.with_context(context))
         return self._configs[count]
 
     def get_context(self, round: Round | None = None) -> ProjectContext:
@@ -297,7 +297,7 @@ class RoomHistory:
         config = self.get_config(round)
         question = _add_options(config.question, added)
         if question.project_context.ends and not config.has_debate:
-            return question.replace(lists=offer_to_keep(question.lists))
+            return replace(question, lists=offer_to_keep(question.lists))
         return question
 
     def list_named_lines(self) -> list[str]:
@@ -369,7 +369,7 @@ class RoomHistory:
     def preview_result(self, event: ResultReached, at: datetime) -> RoomHistory:
         """Return the room as it will be once its current round has this result. It is only for reading."""
         assert self.last is not None
-        stored = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
+        stored = replace(self.last.with_event(event), occurred_at=at).narrow(ResultReached)
         questions = {question.id: question for question in event.result.questions}
 
         later = copy(self)
@@ -505,5 +505,5 @@ def _add_options(question: RoomQuestion, added: Sequence[Mapping[str, Sequence[O
                 new.append(option)
         if listed.kind == "choice":  # Their order must not depend on which twin was quicker.
             new.sort(key=lambda option: option.label.casefold())
-        lists.append(listed.replace(options=(*listed.options, *new), takes_ideas=listed.is_open))
-    return question.replace(lists=lists)
+        lists.append(replace(listed, options=(*listed.options, *new), takes_ideas=listed.is_open))
+    return replace(question, lists=lists)

@@ -7,6 +7,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
 from contextlib import suppress
+from copy import replace
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
@@ -75,14 +76,14 @@ class RoundContext:
         config = self.journal.history.get_config(self.journal.history.current)
         zones = await self.load_zones(config.question.participants) if self.load_zones else {}
         abroad = {person: zone for person, zone in zones.items() if zone != config.question.timezone}
-        self.briefing = (await self._load_briefing()).replace(zones=abroad)
+        self.briefing = replace(await self._load_briefing(), zones=abroad)
         if self.project is None:
             return
 
         known = config.question.project_context
         budgets = await self.project.load_budgets(config.question.project)
         if budgets != known.budgets:
-            await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
+            await self.journal.write(ContextRead(context=replace(known, budgets=budgets)))
 
     async def is_outdated(self) -> bool:
         """Return whether what is left of a budget, or lines of the plan that bear on the room, have changed since."""
@@ -96,8 +97,8 @@ class RoundContext:
         config = history.get_config(history.current)
         asked = config.question.with_ends(history.list_named_lines())
         if plans := history.get_submissions(history.current).select(PlanSubmitted):  # Its title may say nothing.
-            asked = asked.replace(text=f"{asked.text} {plans[-1].text[:_TOPIC_CHARS]}")
-        return await load_briefing(self.project, config.replace(question=asked))
+            asked = replace(asked, text=f"{asked.text} {plans[-1].text[:_TOPIC_CHARS]}")
+        return await load_briefing(self.project, replace(config, question=asked))
 
 
 class Panel:
@@ -146,19 +147,19 @@ class Panel:
         By default, it gets the `question` as that was asked.
         """
         own = [said for said in heard if said.person == person and not said.by_twin]
-        asked = (question or self._config.question).replace(briefing=self.briefing, messages=own)
+        asked = replace(question or self._config.question, briefing=self.briefing, messages=own)
         opening = await self.try_call(person, lambda twin: twin.write_position(asked, self._config.mode))
         opening = opening or Opening(person=person, is_absent=True)
 
         position = opening.position
         if position:
             proposed = await self._read_proposed(position, asked) if may_propose(self._history) else {}
-            position = self._sign(position.replace(proposed=proposed), person, "position")
+            position = self._sign(replace(position, proposed=proposed), person, "position")
 
-        stored = opening.replace(person=person, position=position, guess=None)
+        stored = replace(opening, person=person, position=position, guess=None)
         await self._journal.write_answer(PositionWritten(opening=stored))
         if opening.guess and self._config.guessing and self._conversation.may_reply(person):
-            await self.post(opening.guess.replace(replies_to=None), person, "guess")
+            await self.post(replace(opening.guess, replies_to=None), person, "guess")
         standing = [said for said in self._conversation.list_messages() if said.is_opening and said.person == person]
         return [said for said in standing if said not in heard]
 
@@ -192,7 +193,7 @@ class Panel:
         """
         room = self._config.question.room
         id = str(derive_id("message", room, person, kind, message.replies_to, message.text, message.basis))
-        return message.replace(id=id, person=person, kind=kind, by_twin=True)
+        return replace(message, id=id, person=person, kind=kind, by_twin=True)
 
     # Verdicts and calendars
 
@@ -204,22 +205,22 @@ class Panel:
         Args:
             before: The verdicts that stand in that case. By default, the twin's latest.
         """
-        asked = question.replace(messages=list_heard(self._history), briefing=self.briefing)
+        asked = replace(question, messages=list_heard(self._history), briefing=self.briefing)
         before = before or self._round.checks.get(person) or TwinVerdicts(person=person)
         response = await self.try_call(person, lambda twin: twin.judge(asked, draft))
         if response is None:
             ids = {option.id for option in draft.options}
             standing = [verdict for verdict in before.verdicts if verdict.option in ids]
-            return ResponseToDraft(check=before.replace(verdicts=standing, llm_failure="failed"))
+            return ResponseToDraft(check=replace(before, verdicts=standing, llm_failure="failed"))
 
         verdicts = []
         for option in draft.options:
-            verdict = response.check.get_verdict(option.id).replace(reason="")
+            verdict = replace(response.check.get_verdict(option.id), reason="")
             if response.check.llm_failure:
                 verdict = _keep_findings(before.get_verdict(option.id), verdict)
             verdicts.append(verdict)
-        check = response.check.replace(person=person, verdicts=verdicts)  # It speaks for no other.
-        return response.replace(check=check.replace(plan_version=self.briefing.plan_version))
+        check = replace(response.check, person=person, verdicts=verdicts)  # It speaks for no other.
+        return replace(response, check=replace(check, plan_version=self.briefing.plan_version))
 
     async def is_outdated(self, person: str, check: TwinVerdicts | None) -> bool:
         """Return whether a twin's check may lack a hard limit, or a change of the plan.
@@ -276,7 +277,8 @@ class Panel:
 
 def _keep_findings(earlier: Verdict, of_facts: Verdict) -> Verdict:
     """Return an earlier verdict, with what code has found in the facts while the LLM gave no answer."""
-    return earlier.replace(
+    return replace(
+        earlier,
         vetoes=tuple(dict.fromkeys((*earlier.vetoes, *of_facts.vetoes))),
         doubts=tuple(dict.fromkeys((*earlier.doubts, *of_facts.doubts))),
         misses=sorted({*earlier.misses, *of_facts.misses}),

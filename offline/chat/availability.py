@@ -1,6 +1,7 @@
 """Answer "Am I free on Saturday?" from the calendar and the typed availability, and search the calendar."""
 
 from collections.abc import Iterator
+from copy import replace
 from datetime import timedelta
 
 from actors.chatting.availability import describe_availability
@@ -29,7 +30,7 @@ def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
     if not (intervals and request.is_owner):
         return None
     days = describe_availability(intervals, request)
-    return days.replace(kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
+    return replace(days, kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
 
 
 def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]:

@@ -1,6 +1,7 @@
 """Read a plain English command, and select its targets by their words."""
 
 from collections.abc import Sequence
+from copy import replace
 
 from actors.chatting.interface import CommandTarget, Selection
 from offline.text.commands import parse_command
@@ -18,7 +19,7 @@ def read_command(text: str) -> Command | None:
     if command is None:
         return None
     others = split_quotable(text.replace(command.quote, "").strip())
-    return command.replace(question=" ".join(filter(is_question_sentence, others)))
+    return replace(command, question=" ".join(filter(is_question_sentence, others)))
 
 
 def match_targets(command: Command, candidates: Sequence[CommandTarget]) -> Selection:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 
 from actors.chatting.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
 from actors.chatting.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
@@ -92,7 +92,7 @@ class OfflineAnswerGenerator:
             part = _choose_separator(text) + receipt.text.replace(NOTHING_RECORDED, NOTHING_READ)
             await sink(part)
             text += part
-        return answer.replace(text=text, receipts=())
+        return replace(answer, text=text, receipts=())
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
         """Reply to a message that is no command: with help, a lookup or search results.
@@ -118,10 +118,10 @@ class OfflineAnswerGenerator:
             is_handled = is_plain_taste or has_form(question, *_LIMIT_FORMS)
 
         if request.profile.has_unread and has_form(question, *_LIMIT_FORMS):
-            reply = reply.replace(text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
+            reply = replace(reply, text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
         has_unread_statement = is_statement and any(map(keep_statements, unread))
         leaves_unread = has_unread_statement or (bool(unread) and not is_handled)
-        return reply.replace(is_statement=is_statement, leaves_unread=leaves_unread)
+        return replace(reply, is_statement=is_statement, leaves_unread=leaves_unread)
 
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
         """Answer a question of a known form from the inbox, plan, profile or calendar, or return None."""
@@ -139,7 +139,7 @@ class OfflineAnswerGenerator:
         reply = await _search_everything(question, request, self._similarity)
         if reply is None:
             return _admit_no_result(question, request)
-        return reply.replace(text=f"{reply.text}\n{ONLY_SEARCHED}") if request.is_owner else reply
+        return replace(reply, text=f"{reply.text}\n{ONLY_SEARCHED}") if request.is_owner else reply
 
 
 def _list_unread(request: AnswerRequest) -> list[str]:

@@ -7,7 +7,7 @@ author is asked to confirm their limits.
 import asyncio
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import date, timedelta
 from functools import lru_cache, partial
 from zoneinfo import ZoneInfo
@@ -187,9 +187,9 @@ def _link_endings(
             source = texts[extracted.source]
             if not (ended or announces_change or source.is_imported or source.ahead_of_history):
                 continue
-            statement = statement.replace(supersedes=[other.key for other in ended if other.scope.conditions])
+            statement = replace(statement, supersedes=[other.key for other in ended if other.scope.conditions])
         earlier.append(statement.inherit_privacy(ended))
-        linked.append(extracted.replace(statement=earlier[-1]))
+        linked.append(replace(extracted, statement=earlier[-1]))
     return linked
 
 

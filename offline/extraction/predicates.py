@@ -8,7 +8,7 @@ row whose reader understands all of it wins.
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
+from copy import replace
 from functools import partial
 
 from offline.extraction.clauses import (

@@ -5,6 +5,7 @@ Each reader takes the object's text and an `ExtractionContext`, and returns noth
 
 import re
 from collections.abc import Callable, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple, get_args
@@ -388,7 +389,7 @@ def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurr
     if repeats or recurrence.first_day or recurrence.last_day:
         return recurrence
     last_day = context.today + timedelta(days=0 if is_daily else 7)
-    return recurrence.replace(first_day=context.today, last_day=last_day)
+    return replace(recurrence, first_day=context.today, last_day=last_day)
 
 
 def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:

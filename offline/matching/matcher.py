@@ -5,6 +5,7 @@ choices on that very option.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from copy import replace
 from datetime import datetime
 from functools import lru_cache
 from typing import NamedTuple
@@ -111,7 +112,8 @@ def _judge(request: MatchRequest, subject: Subject, topics: Collection[Topic]) -
         is_budget = isinstance(entry.value, PriceLimit) and entry in entries and entry not in open_limits
         if is_budget and checker.check(entry) == "unknown":
             doubted.append(entry)
-    return _sum_up(option, grounds).replace(
+    return replace(
+        _sum_up(option, grounds),
         vetoes=[cite_limit(entry) for entry, status in checked if status == "violated"],
         doubts=[cite_limit(entry) for entry in (*doubted, *closures)],
     )
@@ -144,8 +146,8 @@ def _add_known_price(subject: Subject, known: Sequence[Knowledge]) -> Subject:
     facts = subject.option.facts
     if facts.costs or not prices:
         return subject
-    facts = facts.replace(costs=[Expense(label="Price", price=prices[-1])])
-    return subject._replace(option=subject.option.replace(facts=facts))
+    facts = replace(facts, costs=[Expense(label="Price", price=prices[-1])])
+    return subject._replace(option=replace(subject.option, facts=facts))
 
 
 def _is_closed(fact: Knowledge, option: Option, question: RoomQuestion) -> bool:

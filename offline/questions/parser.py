@@ -3,6 +3,7 @@
 import asyncio
 import re
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import date, timedelta
 from typing import override
 
@@ -108,7 +109,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         lists=tuple(lists),
         title=builder.title,
         period=builder.find_period(),
-        topics=find_topics(request.to_question().replace(lists=lists)),
+        topics=find_topics(replace(request.to_question(), lists=lists)),
         rules=RoomRules(max_tasks_each=parse_count(most_tasks[1])) if most_tasks else RoomRules(),
         unused=tuple(dict.fromkeys(unused)),
     )
@@ -119,7 +120,7 @@ def _join_tasks(lists: Sequence[OptionList]) -> list[OptionList]:
     tasks = [listed for listed in lists if listed.kind == "tasks"]
     options = [option for listed in tasks for option in listed.options]
     return [listed for listed in lists if listed not in tasks] + [
-        listed.replace(options=options) for listed in tasks[:1]
+        replace(listed, options=options) for listed in tasks[:1]
     ]
 
 
@@ -170,8 +171,8 @@ def _mentions(text: str, label: str) -> bool:
 
 def _give_to(owner: str, facts: Facts) -> Facts:
     """Return the facts of a task as they are if this person does it, so that its hours bind nobody else."""
-    meetings = [meeting.replace(people=(owner,)) for meeting in facts.meetings]
-    return facts.replace(meetings=meetings, tasks=[task.replace(owner=owner) for task in facts.tasks])
+    meetings = [replace(meeting, people=(owner,)) for meeting in facts.meetings]
+    return replace(facts, meetings=meetings, tasks=[replace(task, owner=owner) for task in facts.tasks])
 
 
 class _ListBuilder:
@@ -213,7 +214,7 @@ class _ListBuilder:
         several = min(SEVERAL, max(1, len(options) - 1)) if options else SEVERAL
         picks = min(topic.seats or (several if topic.kind == "some" else 1), MAX_OPTIONS)
         listed = OptionList(name=self._get_name(topic), options=tuple(options), picks=picks)
-        return listed.replace(kind="times") if options and are_times else listed.replace(takes_ideas=takes_ideas)
+        return replace(listed, kind="times") if options and are_times else replace(listed, takes_ideas=takes_ideas)
 
     def find_period(self) -> Period | None:
         """Return the days that the question names, unless they are past."""
@@ -371,11 +372,11 @@ class _ListBuilder:
             facts = option.facts
             for meeting in facts.meetings:
                 if meeting.start.time() == meeting.end.time() and not meeting.repeats:
-                    task = task.replace(
-                        days=Period(start=meeting.start.date(), end=meeting.end.date() - timedelta(days=1))
+                    task = replace(
+                        task, days=Period(start=meeting.start.date(), end=meeting.end.date() - timedelta(days=1))
                     )
-                    facts = facts.replace(meetings=())
-            options.append(make_option(option.text, facts.replace(tasks=(task,))))
+                    facts = replace(facts, meetings=())
+            options.append(make_option(option.text, replace(facts, tasks=(task,))))
 
             others = " ".join(fact for fact in item.facts if not parse_minutes(fact))
             names_person = any(map(self._request.find_participant, split_words(others)))

@@ -1,6 +1,7 @@
 """Implements `actors.hosting.jobs.TwinJobs` without an LLM. What words and tables cannot do is left undone."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 
 from actors.advising.watching import WatchRequest
 from actors.hosting.jobs import Upkeep
@@ -99,7 +100,7 @@ class OfflineTwinJobs:
             lists = ()
 
         listed = next((listed for listed in lists if listed.kind == "choice"), OptionList(name="choice"))
-        likes = find_likes(known.profile.current, known.profile, question.replace(lists=lists), listed)
+        likes = find_likes(known.profile.current, known.profile, replace(question, lists=lists), listed)
         if labels := list(dict.fromkeys(capitalise(get_liked(entry)) for entry in likes)):
             return Suggestions(options=tuple(map(make_option, labels[:_MAX_LIKES])))
         return Suggestions(lacking=("an LLM to work this out, or a like of yours that answers it",))

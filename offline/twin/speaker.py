@@ -1,6 +1,7 @@
 """Speak for a person in a poll, by repeating the wordings that the group may hear."""
 
 from collections.abc import Sequence
+from copy import replace
 from typing import override
 
 from actors.representing.judging.request import is_in_force
@@ -29,7 +30,7 @@ class OfflineSpeaker(Speaker):
 
     @override
     async def _open_debate(self, opening: Opening) -> Opening:
-        return opening.replace(position=await self._assemble_statement())
+        return replace(opening, position=await self._assemble_statement())
 
     @override
     async def _list_relevant_entries(self) -> list[ProfileEntry]:

@@ -5,7 +5,8 @@ import inspect
 import time
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
 from contextlib import aclosing, closing
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from functools import cached_property, wraps
 from types import MethodType
 from typing import Any, Concatenate, Self, get_type_hints, overload
@@ -226,7 +227,7 @@ class Operation[**P, T]:
     declared: Callable[Concatenate[Any, P], T]
     done: Callable[[T], bool] = lambda _: True
 
-    def until(self, done: Callable[[T], bool]) -> Self:
+    def until(self, done: Callable[[T], bool]) -> Operation[P, T]:
         """Return a version of the operation that polls until `done` accepts the response."""
         return replace(self, done=done)
 

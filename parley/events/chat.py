@@ -1,6 +1,7 @@
 """Events of a chat with a twin, in the stream `twin/<person>`."""
 
-from typing import Literal, Self
+from copy import replace
+from typing import Literal
 
 from pydantic import Field
 
@@ -68,9 +69,9 @@ class MessageAnswered(_Turn):
         """The text of the answer, with its receipts, but without other twins' guesses."""
         return append_receipts(self.answer.text, self.answer.lasting_receipts)
 
-    def replace_with_notice(self, notice: str) -> Self:
+    def replace_with_notice(self, notice: str) -> MessageAnswered:
         """Return a copy with a notice in place of all that the answer says and cites."""
-        return self.replace(answer=Answer(text=notice, kind=self.answer.kind, cost=self.answer.cost))
+        return replace(self, answer=Answer(text=notice, kind=self.answer.kind, cost=self.answer.cost))
 
 
 ChatTurn = MessageSent | MessageAnswered

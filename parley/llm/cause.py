@@ -9,7 +9,8 @@ import time
 from collections.abc import Awaitable
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from enum import IntEnum
 
 from parley.errors import LlmUnavailable

@@ -7,6 +7,7 @@ twins read what the group reads.
 import json
 import re
 from collections.abc import Sequence
+from copy import replace
 from functools import lru_cache
 
 from parley.ports import ChatMessage
@@ -44,7 +45,7 @@ def cut_excerpt(text: str, start: int, end: int) -> str:
 def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
     """Mask a prompt that is made of files or chat. Its instructions are constants, and stay."""
     return [
-        message if message.role == "system" else message.replace(content=_mask_content(message.content))
+        message if message.role == "system" else replace(message, content=_mask_content(message.content))
         for message in messages
     ]
 

@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing, suppress
+from copy import replace
 
 from parley.errors import LlmUnavailable
 from parley.llm.cause import CURRENT_JOB
@@ -60,8 +61,8 @@ class ProviderModel:
     async def read_state(self, meter: UsageMeter | None = None) -> LlmState:
         """Return the state of the strong model, which can do any job, with the calls of all. `meter` counts probes."""
         states = [await endpoint.read_state(meter) for endpoint in self._endpoints.values()]
-        return states[0].replace(
-            waiting=sum(state.waiting for state in states), running=sum(state.running for state in states)
+        return replace(
+            states[0], waiting=sum(state.waiting for state in states), running=sum(state.running for state in states)
         )
 
     async def close(self) -> None:

@@ -5,6 +5,7 @@ Nothing here reads text or looks at a second option.
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from copy import replace
 from datetime import UTC, date, datetime, time, timedelta
 from itertools import chain
 from typing import Literal, NamedTuple, Self
@@ -48,7 +49,7 @@ class Diary(NamedTuple):
         """
         timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
         applying = [entry for entry in timed if option not in entry.exempt]
-        entries = [entry.replace(doubt=None) if option in entry.undoubted else entry for entry in applying]
+        entries = [replace(entry, doubt=None) if option in entry.undoubted else entry for entry in applying]
         return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
 
 
@@ -194,7 +195,7 @@ def is_weekly(value: Availability) -> bool:
 def _drop_counting(recurrence: Recurrence) -> Recurrence:
     """Turn "every other Saturday" into "every Saturday" if it has no first day to count from."""
     parts = [part for part in recurrence.rrule.split(";") if not part.startswith(("INTERVAL=", "COUNT="))]
-    return recurrence if recurrence.first_day else recurrence.replace(rrule=";".join(parts))
+    return recurrence if recurrence.first_day else replace(recurrence, rrule=";".join(parts))
 
 
 def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:

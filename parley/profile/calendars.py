@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Container, Iterable
+from copy import replace
 from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
@@ -161,7 +162,7 @@ class Booking(Value):
 
     def release(self) -> Booking:
         """Return it without the person's time and money."""
-        return self.replace(slots=(), tasks={}, costs={})
+        return replace(self, slots=(), tasks={}, costs={})
 
     def list_work(self, working_days: Container[date] = ()) -> list[tuple[date, float]]:
         """Return the days and hours of each turn of its tasks, spread evenly over its `working_days`, if it has any.

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from copy import replace
 
 from parley.profile.caching import cache_per_profile
 from parley.profile.entries import Profile, ProfileEntry, Statement
@@ -77,7 +78,7 @@ def list_untrue(profile: Profile) -> list[ProfileEntry]:
 
     def is_resumed(ending: ProfileEntry) -> bool:
         """Whether the last word on its subject claims what it ended."""
-        return identify_claim(profile.find_latest(ending)) == identify_claim(ending.replace(valid_until=None))
+        return identify_claim(profile.find_latest(ending)) == identify_claim(replace(ending, valid_until=None))
 
     return [entry for entry in list_outdated(profile) if not entry.is_ending or is_resumed(entry)]
 
@@ -143,6 +144,6 @@ def restore_reasons(profile: Profile) -> Profile:
     """
     earlier = _find_earlier_reasons(profile)
     entries = [
-        entry.replace(reason=earlier[entry.id].reason) if entry.id in earlier else entry for entry in profile.entries
+        replace(entry, reason=earlier[entry.id].reason) if entry.id in earlier else entry for entry in profile.entries
     ]
-    return profile.replace(entries=entries)
+    return replace(profile, entries=entries)

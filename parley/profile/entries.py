@@ -1,9 +1,10 @@
 """A profile: typed values with their evidence, validity and status, beside the person's calendar and own choices."""
 
 from collections.abc import Collection, Iterable, Mapping
+from copy import replace
 from datetime import datetime, timedelta
 from functools import cached_property
-from typing import Any, Literal, Self, get_args, override
+from typing import Any, Literal, Self, cast, get_args, override
 
 from pydantic import AwareDatetime, Field
 
@@ -209,9 +210,9 @@ class Statement(Value):
     def revise(self, corrected: Statement) -> Statement:
         """Return `corrected`, marked `was_ended` if it has an end although this statement was made without one."""
         was_lasting = self.valid_until is None or self.was_ended
-        return corrected.replace(was_ended=was_lasting and corrected.valid_until is not None)
+        return replace(corrected, was_ended=was_lasting and corrected.valid_until is not None)
 
-    def limit_to(self, scope: Scope) -> Self:
+    def limit_to(self, scope: Scope) -> Statement:
         """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project.
 
         A price limit's occasion that only names a category, such as "hotels", becomes its category.
@@ -220,9 +221,9 @@ class Statement(Value):
             return self
         if isinstance(self.value, PriceLimit) and scope.occasion:  # One purpose has one key, however it was entered.
             category = name_category(scope.occasion)
-            scope = scope.replace(occasion=None) if category else scope
-            return self.replace(value=self.value.replace(category=category), scope=scope)
-        return self.replace(scope=scope.replace(project=None) if self.value.disclosure == "food" else scope)
+            scope = replace(scope, occasion=None) if category else scope
+            return replace(self, value=replace(self.value, category=category), scope=scope)
+        return replace(self, scope=replace(scope, project=None) if self.value.disclosure == "food" else scope)
 
     def describe(self, timezone: str = "UTC", titles: Mapping[str, str] | None = None) -> str:
         """Describe its value and scope in one line, given an IANA time zone and projects' `titles` by ID."""
@@ -244,55 +245,55 @@ class Statement(Value):
 
     def hide_words(self, timezone: str = "UTC") -> Self:
         """Return a copy that quotes the value's description in an IANA time zone, and has nothing from its words."""
-        return self.replace(quote=self.value.describe(timezone), reason=None, wording="", bears_on="")
+        return cast("Self", replace(self, quote=self.value.describe(timezone), reason=None, wording="", bears_on=""))
 
-    def restate(self, timezone: str = "UTC") -> Self:
+    def restate(self, timezone: str = "UTC") -> Statement:
         """Return a copy that quotes the value's description and the reason, as an entry from a form does."""
         description = self.scope.qualify(self.value.describe(timezone))
-        return self.replace(quote=f"{description.rstrip('.')}: {self.reason}" if self.reason else description)
+        return replace(self, quote=f"{description.rstrip('.')}: {self.reason}" if self.reason else description)
 
-    def hide_reason(self) -> Self:
+    def hide_reason(self) -> Statement:
         """Return a copy that does not say why, in `reason` or in `quote`."""
         return self.hide_words() if self.reason else self
 
-    def restrict(self, audience: Audience) -> Self:
+    def restrict(self, audience: Audience) -> Statement:
         """Return a copy whose audience is no wider than this one.
 
         A wording for the group may give the reason, so code's wording takes its place. That may have the free text of
         a limit which an LLM found fit for the group, since an LLM writes no reason there.
         """
         if self.audience != "group" or audience == "group":
-            return self.replace(audience=min(self.audience, audience, key=get_args(Audience).index))
+            return replace(self, audience=min(self.audience, audience, key=get_args(Audience).index))
         is_open = self.origin == "llm" and self.wording
-        return self.replace(audience=audience, wording=self.free_text if is_open else "")
+        return replace(self, audience=audience, wording=self.free_text if is_open else "")
 
     @property
     def free_text(self) -> str:
         """The description of a limit that only words can express. It is empty for any other value."""
         return self.value.describe() if isinstance(self.value, TextLimit | Conditional) else ""
 
-    def keep_back(self) -> Self:
+    def keep_back(self) -> Statement:
         """Return a copy that nobody hears, except that the mediator gets a hard limit in code's bare wording."""
-        return self.replace(wording="").restrict("mediator" if self.value.is_hard else "self")
+        return replace(self, wording="").restrict("mediator" if self.value.is_hard else "self")
 
-    def make_private(self, *, confidential: bool = False) -> Self:
+    def make_private(self, *, confidential: bool = False) -> Statement:
         """Return a private copy, whose sentence is withheld from projects with which its file is shared.
 
         `confidential` means that the person asked for secrecy. That hides a need from the group, and never destroys
         it: the mediator keeps what it had, and gets a limit or a wish that the group had, without its reason.
         Otherwise an LLM's choice of audience stands, and any other statement is kept back.
         """
-        marked = self.replace(private=True, confidential=self.confidential or confidential, awaits_leave=False)
+        marked = replace(self, private=True, confidential=self.confidential or confidential, awaits_leave=False)
         if self.origin == "offline" or not confidential:
             return marked if self.origin == "llm" else marked.keep_back()
 
         is_kept = self.audience != "group" or isinstance(self.value, Limit | Leaning)
         hidden = marked.restrict("mediator" if is_kept else "self")
         if self.origin == "form" and not self.private:  # The mediator could read the form's text until now.
-            return hidden.replace(wording=hidden.wording or self.free_text)
+            return replace(hidden, wording=hidden.wording or self.free_text)
         return hidden
 
-    def inherit_privacy(self, sources: Iterable[Statement]) -> Self:
+    def inherit_privacy(self, sources: Iterable[Statement]) -> Statement:
         """Return a copy that is at least as private as each of the statements that it could give away."""
         result = self
         for source in sources:
@@ -394,8 +395,8 @@ class Profile(Value):
 
     def without_passages(self) -> Profile:
         """Return the profile without the text that no LLM has read: the titles of appointments and tasks."""
-        busy = [known.replace(busy=known.busy.replace(title="")) for known in self.busy]
-        return self.replace(busy=tuple(busy), deadlines=())
+        busy = [replace(known, busy=replace(known.busy, title="")) for known in self.busy]
+        return replace(self, busy=tuple(busy), deadlines=())
 
     @cached_property
     def current(self) -> tuple[ProfileEntry, ...]:
@@ -450,7 +451,7 @@ class Profile(Value):
         """
         return super().__getstate__() | {"__dict__": vars(self).copy()}
 
-    def excerpt(self, ids: Collection[str]) -> Self:
+    def excerpt(self, ids: Collection[str]) -> Profile:
         """Return the part of the profile that these IDs name, without appointments.
 
         It has those entries with their history and links, all unused entries, and choices with such an ID or subject.
@@ -463,4 +464,4 @@ class Profile(Value):
         keys = {entry.key for entry in self.entries if entry.id in linked or entry.view in views}
         entries = [entry for entry in self.entries if entry.unused or (keys and entry.key in keys)]
         decisions = {id: choice for id, choice in self.decisions.items() if id in ids or choice.subject in ids}
-        return self.replace(entries=entries, decisions=decisions, busy=())
+        return replace(self, entries=entries, decisions=decisions, busy=())

@@ -1,6 +1,7 @@
 """The extraction interface: text in, typed statements out. Implemented in `ingestion.extraction` and `offline`."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from typing import Literal, Protocol
 
@@ -87,8 +88,8 @@ class SourceText(Value):
 
     def mark_imported(self, now: datetime) -> SourceText:
         """Return it as a text from a file that is read `now`."""
-        return self.replace(
-            is_imported=True, may_be_set_aside=True, is_recent=now - self.written_at < timedelta(days=1)
+        return replace(
+            self, is_imported=True, may_be_set_aside=True, is_recent=now - self.written_at < timedelta(days=1)
         )
 
     @property
@@ -105,7 +106,7 @@ class SourceText(Value):
     def assign_scope(self, statement: Statement, stated: Scope, *, everywhere: bool) -> Statement:
         """Give a statement its `stated` scope. A posted limit stays in its project, unless said of `everywhere`."""
         if self.is_post and isinstance(statement.value, Limit) and not everywhere:
-            stated = stated.replace(project=self.project)
+            stated = replace(stated, project=self.project)
         return statement.limit_to(stated)
 
 

@@ -1,5 +1,7 @@
 """What the group may hear of the entries whose audience no LLM has judged."""
 
+from copy import replace
+
 from parley.profile.entries import Statement
 from parley.profile.tastes import Leaning, Preference
 from parley.profile.work import Skill
@@ -17,7 +19,7 @@ def widen_plain_view(statement: Statement) -> Statement:
         return statement
     value = statement.value
     is_plain = isinstance(value, Leaning) and not (value.condition or _may_concern_person(value))
-    return statement.replace(audience="group") if is_plain or isinstance(value, Skill) else statement
+    return replace(statement, audience="group") if is_plain or isinstance(value, Skill) else statement
 
 
 def _may_concern_person(view: Leaning) -> bool:

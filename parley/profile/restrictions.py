@@ -1,6 +1,7 @@
 """What a person had kept back of a file that is now erased, as hashes, so that it holds for a new copy too."""
 
 from collections.abc import Iterable
+from copy import replace
 from typing import Self
 
 from parley.profile.claims import fingerprint_claim
@@ -45,7 +46,7 @@ class Restrictions(Value):
         claim = fingerprint_claim(statement)
         secret = statement.make_private(confidential=True)
         if claim in self.for_nobody:
-            return secret.replace(audience="self", unused=statement.unused or claim in self.unused)
+            return replace(secret, audience="self", unused=statement.unused or claim in self.unused)
         if claim in self.for_mediator:
-            return secret.replace(audience="mediator")
+            return replace(secret, audience="mediator")
         return statement if fingerprint_statements([statement]).isdisjoint(self.sentences) else secret

@@ -1,5 +1,6 @@
 """Likes, dislikes and opinions."""
 
+from copy import replace
 from typing import Literal, override
 from zoneinfo import ZoneInfo
 
@@ -146,4 +147,4 @@ class Attitude(ExtractedClaim):
             value = Preference(subject=self.object, score=score, over=self.more.over or None)
 
         more = self.more
-        return value.replace(condition=more.only_if or None, importance=more.importance, rank=more.rank or None)
+        return replace(value, condition=more.only_if or None, importance=more.importance, rank=more.rank or None)

@@ -1,6 +1,8 @@
 """Code's wording of a statement, for when no LLM has written one. It uses the typed value, never the quote."""
 
+from copy import replace
 from datetime import timedelta
+from typing import cast
 from zoneinfo import ZoneInfo
 
 from parley.description import capitalise, format_day, join_phrases
@@ -56,7 +58,7 @@ def fill_wording[S: Statement](statement: S, timezone: str) -> S:
     """
     if statement.wording and statement.wording != statement.free_text:
         return statement
-    return statement.replace(wording=word_statement(statement, timezone))
+    return cast("S", replace(statement, wording=word_statement(statement, timezone)))
 
 
 def is_worded_plainly(statement: Statement) -> bool:

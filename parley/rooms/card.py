@@ -2,7 +2,8 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import partial
 from itertools import zip_longest
@@ -105,7 +106,7 @@ def word_points(resolution: Option, by_mediator: bool) -> list[Point]:
 
 def describe_own_facts(question: RoomQuestion, facts: Facts, zone: ZoneInfo, person: str) -> list[str]:
     """Return a line for each fact that asks something of a `person`, as in "Book the flat: 3 h · due Fri 19 Jun"."""
-    described = [_describe_fact(question, fact, zone, person) for fact in facts.replace(dishes=()).split()]
+    described = [_describe_fact(question, fact, zone, person) for fact in replace(facts, dishes=()).split()]
     return [replace(fact, value=fact.value.removeprefix("You").removeprefix(" · ")).describe() for fact in described]
 
 
@@ -123,17 +124,17 @@ def _add_own_part(card: ProposalCard, own: OwnAnswer, takes_answers: bool) -> Pr
     answer = "vetoed" if own.has_vetoed else own.response
     receipt = _RECEIPTS.get(answer, "").format(sure=own.sure)
     if not takes_answers:
-        return card.replace(receipt=receipt if answer == "settled" else "")
+        return replace(card, receipt=receipt if answer == "settled" else "")
 
     is_overruled = own.twin == "against" and answer == "agreed"
     has_acted = own.response == "objected" and not own.is_asked_again
-    card = card.replace(warning="" if is_overruled or has_acted else _WARNINGS.get(own.twin, ""))
+    card = replace(card, warning="" if is_overruled or has_acted else _WARNINGS.get(own.twin, ""))
     if own.is_asked_again:
         notice = "" if own.has_vetoed else card.notice  # The caution says whose veto it is.
-        card = card.replace(caution=_STILL_COUNTS.get(answer, _ASKED_AGAIN), notice=notice)
+        card = replace(card, caution=_STILL_COUNTS.get(answer, _ASKED_AGAIN), notice=notice)
     if own.is_asked_again or answer == "none":
-        return card.replace(buttons=("agree", "object", "delegate"))
-    return card.replace(receipt=receipt, buttons=_BUTTONS_AFTER.get(own.response, ("agree", "object")))
+        return replace(card, buttons=("agree", "object", "delegate"))
+    return replace(card, receipt=receipt, buttons=_BUTTONS_AFTER.get(own.response, ("agree", "object")))
 
 
 def _list_lines(
@@ -246,11 +247,11 @@ def _mark_changes(lines: Sequence[CardLine], before: Sequence[CardLine]) -> list
         elif old and _compare(line, old) > 1 / 2:
             gone.remove(old)
             was = [part for part in old.list_parts() if part not in line.list_parts()]
-            marked.append(line.replace(mark="changed", was=" · ".join(was)))
+            marked.append(replace(line, mark="changed", was=" · ".join(was)))
         else:
-            marked.append(line.replace(mark="added"))
+            marked.append(replace(line, mark="added"))
     return marked + [
-        old.replace(mark="removed", heading="No longer ends" if old.ended else "Dropped", is_yours=False)
+        replace(old, mark="removed", heading="No longer ends" if old.ended else "Dropped", is_yours=False)
         for old in gone
     ]
 

@@ -3,6 +3,7 @@
 import hashlib
 import json
 from collections.abc import Iterable, Mapping
+from copy import replace
 from datetime import datetime, timedelta
 from random import Random
 from typing import Literal
@@ -242,8 +243,8 @@ class RoomConfig(RoomTerms):
         """Return a copy with the organiser's corrected `lists` (none to confirm) and no `unused` parts."""
         question = self.question.with_lists(lists or self.question.lists)
         if question.list_labels() != self.question.list_labels():
-            question = question.replace(searches=())  # Large twins write their own for the new options.
-        return self.replace(question=question, read_by="planner" if lists else self.read_by, unused=())
+            question = replace(question, searches=())  # Large twins write their own for the new options.
+        return replace(self, question=question, read_by="planner" if lists else self.read_by, unused=())
 
     @property
     def hash(self) -> str:
@@ -278,7 +279,7 @@ class RoomConfig(RoomTerms):
 
     def make_rng(self, purpose: str) -> Random:
         """Return a random generator seeded by the hash and `purpose`, so that anybody can repeat its draws."""
-        config = self.replace(rule="star") if self.paired_draws else self
+        config = replace(self, rule="star") if self.paired_draws else self
         return Random(f"{config.hash}/{purpose}")
 
 

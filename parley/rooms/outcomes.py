@@ -1,5 +1,6 @@
 """The outcomes of a room, and the parts of a result other than the winner."""
 
+from copy import replace
 from typing import Literal
 
 from pydantic import Field
@@ -114,7 +115,7 @@ class Question(Value):
 
     def place_in(self, room: str, title: str) -> Question:
         """Return a copy for the person's inbox, with the room's ID and title, and its own ID as `<room>:<id>`."""
-        return self.replace(id=f"{room}:{self.id}", room=room, title=title)
+        return replace(self, id=f"{room}:{self.id}", room=room, title=title)
 
 
 class Attendance(Value):

@@ -1,6 +1,7 @@
 """What readers get of a room. These types are built field by field, and a field that they lack stays private."""
 
 from collections.abc import Iterable
+from copy import replace
 from datetime import datetime
 from typing import Literal, Self
 
@@ -64,9 +65,9 @@ class PublicMessage(Public):
     is_withdrawn: bool = False
     is_hidden: bool = False
 
-    def remove_text(self, *, is_hidden: bool) -> Self:
+    def remove_text(self, *, is_hidden: bool) -> PublicMessage:
         """Return the placeholder that it leaves once it is withdrawn or hidden."""
-        return self.replace(text="", to="", replies_to=None, is_withdrawn=True, is_hidden=is_hidden)
+        return replace(self, text="", to="", replies_to=None, is_withdrawn=True, is_hidden=is_hidden)
 
     def describe(self) -> str:
         """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""

@@ -1,6 +1,7 @@
 """What readers get of a debate. `negotiation.debate.view` builds these types field by field."""
 
 from collections.abc import Iterable
+from copy import replace
 from itertools import groupby
 from typing import Literal
 
@@ -76,7 +77,7 @@ class CardLine(Public):
     def quote(self) -> str:
         """Return it for an excerpt, in which only its heading would say that it ends or has gone."""
         if self.ended or self.mark == "removed":
-            return f"{self.heading}: {self.replace(mark='kept').describe()}"
+            return f"{self.heading}: {replace(self, mark='kept').describe()}"
         return self.describe()
 
 

@@ -1,6 +1,7 @@
 """What a room decides. A question has a text, and any lists of options that it names."""
 
 from collections.abc import Iterable, Sequence
+from copy import replace
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
@@ -105,7 +106,7 @@ class RoomQuestion(Value):
 
         If there are no days, it has the default period if it `involves_time`, as a list of times does.
         """
-        question = self.replace(lists=lists)
+        question = replace(self, lists=lists)
         ahead = timedelta(days=DEFAULT_PERIOD_DAYS)
         days = [self.period.start, self.period.end] if self.period else []
         for option in question.options:
@@ -119,15 +120,15 @@ class RoomQuestion(Value):
             days = [today + timedelta(days=1), today + ahead]
         if not days:
             return question
-        return question.replace(period=Period(start=min(days), end=min(max(days), min(days) + SERIES_HORIZON)))
+        return replace(question, period=Period(start=min(days), end=min(max(days), min(days) + SERIES_HORIZON)))
 
     def with_context(self, context: ProjectContext) -> RoomQuestion:
         """Return a copy with another project context."""
-        return self.replace(project_context=context)
+        return replace(self, project_context=context)
 
     def with_ends(self, ends: Iterable[str]) -> RoomQuestion:
         """Return a copy that ends the lines of the plan with these IDs. Twins count nothing that those have booked."""
-        return self.with_context(self.project_context.replace(ends=sorted(set(ends))))
+        return self.with_context(replace(self.project_context, ends=sorted(set(ends))))
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the capitalised ID if there is none."""
@@ -140,7 +141,7 @@ class RoomQuestion(Value):
     def describe_facts(self, facts: Facts, viewer: ZoneInfo | None = None) -> list[str]:
         """Return a line for each fact, as people are shown it. The tasks of somebody who has gone have no owner."""
         names = {person: self.get_name(person) for person in self.list_present()}
-        others = facts.replace(tasks=()).describe(lambda uid: names.get(uid, "somebody who left"), self.zone, viewer)
+        others = replace(facts, tasks=()).describe(lambda uid: names.get(uid, "somebody who left"), self.zone, viewer)
         return others + Facts(tasks=facts.tasks).describe(lambda uid: names.get(uid, "no owner"), self.zone)
 
     def list_heard(self) -> list[dict[str, str]]:

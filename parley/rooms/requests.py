@@ -1,6 +1,7 @@
 """A list of options as a planner gives it, in any protocol."""
 
 from collections.abc import Sequence
+from copy import replace
 from typing import Annotated
 
 from pydantic import Field, StringConstraints
@@ -27,7 +28,7 @@ class OptionRequest(Value):
     def to_option(self, read: Facts | None = None) -> Option:
         """Build the option from its text, its given facts, and the other kinds of facts that were `read`."""
         given = {kind: getattr(self.facts, kind) for kind in self.facts.model_fields_set}
-        return make_option(self.text, (read or Facts()).replace(**given))
+        return make_option(self.text, replace(read or Facts(), **given))
 
 
 class ListRequest(Value):

@@ -6,6 +6,7 @@ Only composition roots call `load_settings()`: serve_app, `parley`, the launcher
 
 import os
 import warnings
+from copy import replace
 from datetime import datetime
 from difflib import get_close_matches
 from pathlib import Path
@@ -404,8 +405,8 @@ def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
     address = urlsplit(settings.public_url or "")
     host = "0.0.0.0" if address.scheme == "http" and "host" not in serve.model_fields_set else serve.host
     return {
-        "serve": serve.replace(host=host, hosts=",".join(filter(None, [address.netloc, serve.hosts]))),
-        "auth": settings.auth.replace(issuer=settings.auth.issuer or "local"),
+        "serve": replace(serve, host=host, hosts=",".join(filter(None, [address.netloc, serve.hosts]))),
+        "auth": replace(settings.auth, issuer=settings.auth.issuer or "local"),
     }
 
 

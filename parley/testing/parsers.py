@@ -3,6 +3,7 @@
 import random
 import zipfile
 from collections.abc import Iterator, Mapping
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
@@ -95,7 +96,7 @@ class ParserContract:
         self, parser: Parser, samples: Mapping[str, bytes], options: ParseOptions
     ) -> None:
         """Otherwise a retry or a second upload would move quotes and duplicate messages."""
-        next_day = options.replace(now=options.now + timedelta(days=1))
+        next_day = replace(options, now=options.now + timedelta(days=1))
         for name, data in samples.items():
             first = parser.parse(name, data, options)
             assert parser.parse(name, data, options) == first, f"{name} is parsed differently the second time."

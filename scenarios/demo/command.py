@@ -11,6 +11,7 @@ import sys
 import time
 from collections.abc import Generator, Mapping
 from contextlib import contextmanager, suppress
+from copy import replace
 from pathlib import Path
 from typing import Any
 
@@ -178,7 +179,7 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
     results: list[models.GoldenFactResult] = []
     environment = _remove_external_services(os.environ)  # noqa: TID251
     environment |= {"PARLEY_RAY__ADDRESS": "none", "PARLEY_INGESTION__ENTITIES": "false"}
-    story = story.replace(name=f"{story.name}-selftest")  # so that the demo's own state is kept
+    story = replace(story, name=f"{story.name}-selftest")  # so that the demo's own state is kept
 
     with _run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
         for person in people:

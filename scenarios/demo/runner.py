@@ -1,6 +1,7 @@
 """Run a story through the public HTTP API, narrate it in the terminal, and check what the API returned."""
 
 from collections.abc import Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -216,8 +217,8 @@ class _StoryRun:
             self.client.post_message(project, text=draft.question, person=uid)
         self.client.choose(notice.id, option=notice.recommended)
 
-        people = [person.replace(reply="") for person in self.story.people]  # Those were for the first question.
-        self.story = self.story.replace(people=people)
+        people = [replace(person, reply="") for person in self.story.people]  # Those were for the first question.
+        self.story = replace(self.story, people=people)
         question = news.question if draft.is_post else draft.question
         room = self._decide(StoryRoom(question=question), ends=draft.ends)
         plan = self.client.get_plan(project)
@@ -234,7 +235,7 @@ class _StoryRun:
             if person.mode == "speak_for_me":
                 self.client.change_disclosure(person.id, project, mode="settle_for_me")
 
-        self.story = self.story.replace(people=[person.replace(reply="") for person in self.story.people])
+        self.story = replace(self.story, people=[replace(person, reply="") for person in self.story.people])
         room = self._decide(StoryRoom(question=question)).room_id
         self.narrator.print_plan(self.client.get_plan(project))
         responses = [self.client.get_room_details(room, person=uid).you.response for uid in self.story.members]

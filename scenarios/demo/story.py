@@ -3,6 +3,7 @@
 The bundled stories are in `scenarios/catalogue/<name>/scenario.yaml`.
 """
 
+from copy import replace
 from pathlib import Path
 from typing import Any, Self
 
@@ -124,10 +125,11 @@ class Story(Value):
                 self.resolve_file(name)
         return self
 
-    def adapt_to_llm(self) -> Self:
+    def adapt_to_llm(self) -> Story:
         """Return the story without its expected words and result."""
-        return self.replace(
-            people=[person.replace(names=()) for person in self.people],
+        return replace(
+            self,
+            people=[replace(person, names=()) for person in self.people],
             expect=Expectation(outcome=None, private=self.expect.private),
         )
 

@@ -7,6 +7,7 @@ allows, and the conversation stays in the agent: nothing here writes to the twin
 import re
 import unicodedata
 from collections.abc import Mapping, Sequence
+from copy import replace
 from typing import Any, override
 
 from autogen_agentchat.agents import BaseChatAgent
@@ -188,7 +189,7 @@ def _list_unanswered(conversation: Sequence[_Line]) -> list[_Line]:
 
 def _shorten(conversation: Sequence[_Line]) -> list[_Line]:
     """Return the first message, which sets the task, and as many of the latest as fit a prompt."""
-    task, *later = (line.replace(text=line.text[:_MAX_MESSAGE_CHARS]) for line in conversation)
+    task, *later = (replace(line, text=line.text[:_MAX_MESSAGE_CHARS]) for line in conversation)
     latest = take_within(reversed(later), lambda line: len(line.text), _MAX_RECENT_CHARS)
     return [task, *reversed(latest)]
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import datetime
 from statistics import mode
@@ -161,7 +162,7 @@ class VolatileRoomHost:
         for question in (await self.read_history()).list_open_questions(person):
             profile = await self._twins[question.person].twin.memory.profile()
             entries = [entry for entry in profile.entries if entry.id in question.limits]
-            questions.append(question.replace(evidence=cite_entries(entries)))
+            questions.append(replace(question, evidence=cite_entries(entries)))
         return questions
 
     async def list_guesses(self) -> dict[str, OwnGuess]:
@@ -201,7 +202,7 @@ class VolatileRoomHost:
         parser = PlanParser() if is_plan else build_parser(self._model)
         with collect_costs(self.costs):
             parsed = await parser.parse(make_parse_request(request, environment))
-        return build_room_config(request, environment, parsed).replace(is_plan=is_plan, paired_draws=True)
+        return replace(build_room_config(request, environment, parsed), is_plan=is_plan, paired_draws=True)
 
     async def _settle(self) -> RoomView:
         """Let the twins read what their people have said, run the room until it has counted all, and return it."""

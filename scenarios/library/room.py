@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from textwrap import indent
 from typing import override
@@ -117,7 +118,7 @@ def decide(
     with explain_bad_input():
         request = build_request(question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed)
         host = _build_host(twins)
-        view = run_blocking(host.open(request.replace(guessing=guessing, wait_for_people=ask is not None), context))
+        view = run_blocking(host.open(replace(request, guessing=guessing, wait_for_people=ask is not None), context))
         if ask:
             view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
         return build_decision(host, view)
@@ -157,14 +158,14 @@ class Room:
             request = build_request(
                 question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed
             )
-            request = request.replace(guessing=guessing)
+            request = replace(request, guessing=guessing)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
             self._twins = tuple(twins)
             self._host = _build_host(twins)
             if plan is None:
-                run_blocking(self._host.open(request.replace(expected=len(twins)), context))
+                run_blocking(self._host.open(replace(request, expected=len(twins)), context))
             else:
                 run_blocking(self._host.open(request, context, PlanSubmitted(title=question, text=plan)))
 
@@ -410,7 +411,7 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
     proposal = state.debate.proposal if state.debate else None
     record = state.record
     if proposal and proposal.fact_lines and state.status == "open":  # People agree to these too.
-        record = record.replace(sections=[RecordSection(name="decision", title="Facts", lines=proposal.fact_lines)])
+        record = replace(record, sections=[RecordSection(name="decision", title="Facts", lines=proposal.fact_lines)])
     return Decision(
         winner=state.winner,
         proposal=proposal,

@@ -4,6 +4,7 @@ import inspect
 import re
 import warnings
 from collections.abc import Sequence
+from copy import replace
 from dataclasses import dataclass
 from pathlib import Path
 from textwrap import indent
@@ -224,7 +225,7 @@ class Twin:
         if self.unread != unread and self._has_unread_text():
             self._warn_of_unread()
 
-        receipts = tuple(receipt.replace(text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
+        receipts = tuple(replace(receipt, text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
         return Answer(_omit_the_page(answer.text), answer.evidence, receipts)
 
     def recommend(self, question: str, options: Sequence[str] = ()) -> Recommendation:

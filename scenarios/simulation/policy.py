@@ -1,6 +1,7 @@
 """Participants that behave differently from an honest twin: their base class, and strategic liars."""
 
 from collections.abc import Callable, Sequence
+from copy import replace
 from dataclasses import dataclass
 from statistics import fmean
 from typing import override
@@ -54,7 +55,7 @@ class TwinPolicy:
             by_list.setdefault(list_names.get(verdict.option), []).append(verdict)
 
         reported = [verdict for honest in by_list.values() for verdict in self.report(honest)]
-        return response.replace(check=response.check.replace(verdicts=reported))
+        return replace(response, check=replace(response.check, verdicts=reported))
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -106,7 +107,7 @@ LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, trun
 def _binarise(verdicts: Sequence[Verdict], threshold: float) -> list[Verdict]:
     """Give 5 to the options that reach the threshold and have no veto, and 0 to the rest."""
     return [
-        verdict.replace(rating=MAX_RATING if get_score(verdict) >= threshold and not verdict.vetoes else 0)
+        replace(verdict, rating=MAX_RATING if get_score(verdict) >= threshold and not verdict.vetoes else 0)
         for verdict in verdicts
     ]
 
@@ -115,7 +116,7 @@ def _keep_best(verdicts: Sequence[Verdict], vetoes: tuple[Breach, ...]) -> list[
     """Keep the three best verdicts and their ties. Give the rest 0, and these `vetoes` unless they have any."""
     threshold = sorted(map(get_score, verdicts))[-_TOP_COUNT:][0]
     return [
-        verdict if get_score(verdict) >= threshold else verdict.replace(rating=0, vetoes=verdict.vetoes or vetoes)
+        verdict if get_score(verdict) >= threshold else replace(verdict, rating=0, vetoes=verdict.vetoes or vetoes)
         for verdict in verdicts
     ]
 

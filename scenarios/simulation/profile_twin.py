@@ -4,6 +4,7 @@ It retrieves by keyword only.
 """
 
 from collections.abc import Collection, Iterable, Sequence
+from copy import replace
 from datetime import datetime
 from functools import partial
 from typing import cast
@@ -53,7 +54,7 @@ def _widen(new: NewEvent) -> NewEvent:
     """
     match new.event:
         case PreferenceStated(statement=statement) if statement.audience == "self" and not statement.private:
-            return new.replace(event=new.event.replace(statement=statement.replace(audience="group")))
+            return replace(new, event=replace(new.event, statement=replace(statement, audience="group")))
         case _:
             return new
 

@@ -4,6 +4,7 @@ By default AutoGen is left out. A test checks that the events are the same with 
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import lru_cache
@@ -110,7 +111,7 @@ def configure_simulation(people: Sequence[str], now: datetime, request_fields: M
     environment = RoomEnvironment(room="room", names=names, asked_at=now)
     parse_request = make_parse_request(request, environment)
     config = build_room_config(request, environment, _parse(parse_request.model_dump_json()))
-    return config.replace(paired_draws="seed" in request_fields)
+    return replace(config, paired_draws="seed" in request_fields)
 
 
 @lru_cache(maxsize=16)
@@ -148,9 +149,9 @@ async def simulate_room(
         RequestError: The request is invalid.
     """
     config = configure_simulation([twin.person for twin in people], now, request_fields)
-    config = config.replace(model=llm)
+    config = replace(config, model=llm)
     if mediator:
-        config = config.replace(mode=choose_mode(request_fields.get("mode"), config))
+        config = replace(config, mode=choose_mode(request_fields.get("mode"), config))
 
     participants = {twin.person: twin for twin in people if twin.person not in absent}
 

@@ -1,7 +1,8 @@
 """Generated decisions: the truth about each, their three families, and how one is played in the product's room."""
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from decimal import Decimal
 from math import prod
 from random import Random

@@ -1,5 +1,6 @@
 """A planner's request for approval: a proposal whose room puts itself to the people, unless its check stops it."""
 
+from copy import replace
 from typing import override
 
 from pydantic import ConfigDict, Field, field_validator
@@ -43,7 +44,7 @@ class _Proposal(PlanIn):
 
     @override
     def to_submission(self) -> PlanSubmitted:
-        return super().to_submission().replace(diff=self.diff)
+        return replace(super().to_submission(), diff=self.diff)
 
 
 @route("POST /approvals", errors=[400, 404, 409], core=True)

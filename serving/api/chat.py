@@ -5,6 +5,7 @@ import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing
+from copy import replace
 from datetime import datetime, timedelta
 from typing import Literal, NamedTuple, Self
 
@@ -319,7 +320,7 @@ async def _ask_twin(thread: ChatThread, message_id: str, services: Services, acc
     asker = None if is_planner_id(thread.sender) else thread.sender
     with bind_cause(build_request_cause(access.caller, asker)):
         answer = await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
-    return answer if thread.sender == thread.twin else answer.replace(cost=Cost())
+    return answer if thread.sender == thread.twin else replace(answer, cost=Cost())
 
 
 def _present_answer(message_id: str, answer: Answer) -> ChatOut:

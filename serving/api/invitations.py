@@ -1,5 +1,6 @@
 """Operations to ask a question first, and to invite people to it with one link."""
 
+from copy import replace
 from datetime import datetime, timedelta
 from typing import Annotated, Literal, Self
 
@@ -229,7 +230,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     if link.role == "member":
         return invitation
     if person and not link.rooms and (own := await services.links.find_own_result(link.id, person)):
-        link = link.replace(rooms=(own,))
+        link = replace(link, rooms=(own,))
 
     views = await load_invited_rooms(link, person, services)
     invitation.rooms = [await _present_room(view, person, services) for view in views]
@@ -257,7 +258,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
             debate = view.show_to(Reader(person, insider=True, is_guest=True)).build_state().debate
             if debate and debate.card:
                 invitation.proposal = debate.proposal
-                invitation.card = debate.card.replace(changes=())  # A link shows no earlier version.
+                invitation.card = replace(debate.card, changes=())  # A link shows no earlier version.
         return invitation
 
     invitation.secret = config.is_secret

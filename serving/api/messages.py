@@ -1,6 +1,7 @@
 """Messages in a project's conversation or a room's debate. None of them is a vote, or binds anything."""
 
 from collections.abc import AsyncGenerator, Sequence
+from copy import replace
 from datetime import datetime
 
 from pydantic import ConfigDict, Field
@@ -262,13 +263,13 @@ async def _present_messages(
         id = str(message.id)
         by = message.event.by
         is_erased = message.event.text.isspace()
-        said = message.event.message.replace(id=id)
+        said = replace(message.event.message, id=id)
         name = names.get(by, by) if by else PLANNER
         shown = publish_message(said, name, access.author)
         if is_erased or id in withdrawn:
             shown = shown.remove_text(is_hidden=id in hidden)
         if by is None:
-            shown = shown.replace(author="", voice="planner")
+            shown = replace(shown, author="", voice="planner")
         rooms = tuple(question.room for question in questions if question.message == id)
         published.append(ProjectMessage(**dict(shown), at=message.occurred_at, number=message.version, rooms=rooms))
     return published

@@ -2,6 +2,7 @@
 
 import re
 import secrets
+from copy import replace
 from datetime import datetime
 from typing import Annotated
 
@@ -169,7 +170,7 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
             content = await _name_conflict(content, uid, room, services)
         if content and room and notification.kind == "question":  # E-mail leaves out what is asked.
             asked = [question.describe() for question in room.list_questions(uid)]
-            content = content.replace(text="\n".join([*asked, content.text]))
+            content = replace(content, text="\n".join([*asked, content.text]))
         if content:
             fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})
             fields |= content.model_dump()
@@ -195,7 +196,7 @@ async def _name_conflict(
     if conflict is None:
         await ConflictStore(services.adapters.postgres).remove(person, room.stream)
         return None
-    return content.replace(text=conflict.describe())
+    return replace(content, text=conflict.describe())
 
 
 @route("POST /people/{uid}/notifications/read", status=204, errors=[404])

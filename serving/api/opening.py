@@ -5,7 +5,7 @@ its ID. So a reply has its context, it is erased with what it cites, and it is n
 """
 
 from collections.abc import AsyncIterator, Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,5 +1,6 @@
 """People, and who is in which project: creating a project, leaving it and being removed from it."""
 
+from copy import replace
 from datetime import date
 from typing import Annotated
 
@@ -158,7 +159,7 @@ async def remove_from_project(project: str, removal: Removed, services: Services
     if is_guest or removal.person in members:
         await services.links.restrict(project)
         await services.memberships.bar_from_chat(project, removal.person)
-    await depart(project, removal.replace(from_project=not is_guest), services)
+    await depart(project, replace(removal, from_project=not is_guest), services)
     if removal.discards_vetoes:
         await services.sessions.end_invited(project, inviter=removal.person)
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from copy import replace
 
 from pydantic import ConfigDict, Field
 
@@ -175,7 +176,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
         """Return one twin's reply under its person's name, or an empty one if the twin cannot answer."""
         try:
             async with slots:
-                return (await ask(uid)).replace(name=names[uid])
+                return replace(await ask(uid), name=names[uid])  # pyrefly: ignore[bad-argument-type]
         except RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge:
             return kind(person=uid, name=names[uid], available=False)
 

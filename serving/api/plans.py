@@ -1,5 +1,6 @@
 """A planner's proposal: submit it to the twins, revise it, and put it to the people. Only they can adopt it."""
 
+from copy import replace
 from functools import partial
 from typing import ClassVar, Self
 
@@ -164,10 +165,11 @@ async def _configure_plan(body: PlanIn, services: Services, access: Access, room
     people = (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
     await require_endable(body.project, body.ends, people, services)
-    request = request.replace(mode="debate", timezone=await find_zone(access.caller.person, services))
+    request = replace(request, mode="debate", timezone=await find_zone(access.caller.person, services))
     config = await configure_room(room, request, PlanParser(), services)
     by_planner = body.project in access.caller.plans
-    return config.replace(
+    return replace(
+        config,
         title=name_room(body.text, "", has_planner=True) if body.asks_approval else config.title,
         is_plan=True,
         by_planner=by_planner,

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
+from copy import replace
 from datetime import datetime
 from statistics import fmean
 from typing import Annotated, Any, Self
@@ -418,7 +419,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         return widen_plain_view(statement)
     if entry.audience == "self" or (entry.audience == "mediator" and not entry.value.is_hard):
         statement = statement.make_private(confidential=True)
-    return statement.replace(audience=entry.audience, wording=entry.wording)
+    return replace(statement, audience=entry.audience, wording=entry.wording)
 
 
 @route("PATCH /twin/{uid}/profile/{entry}", errors=[404])

@@ -1,6 +1,7 @@
 """A project's plan: what is open, what holds, and who does what by when."""
 
 from collections.abc import Collection, Iterator, Mapping
+from copy import replace
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated, Self
@@ -206,7 +207,7 @@ async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body
     mark = LineMarked(line=line, mark=body.mark, day=body.due)
     if body.is_done is None or body.person or access.caller.person:  # The local owner may finish any task.
         member = await identify_member(body.person, id, services, access)
-        mark = mark.replace(member=member.uid, names={member.uid: member.name})
+        mark = replace(mark, member=member.uid, names={member.uid: member.name})
 
     plan = await _append_mark(mark, id, services, access)
     return (await _view_plan(plan, id, services, access)).present_task(plan.lines[line])

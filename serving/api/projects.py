@@ -1,6 +1,7 @@
 """Projects: their members and planners, and the context that binds their rooms and recommendations."""
 
 from collections.abc import Sequence
+from copy import replace
 from functools import partial
 from typing import Annotated, NamedTuple, Self
 from urllib.parse import urljoin
@@ -144,7 +145,7 @@ async def get_project(services: Services, access: Access, id: Uid) -> ProjectDet
         description=await services.context.store.get_description(id),
         guests=distinguish_names({guest.uid: guest.name for guest in guests}, taken=summary.names.values()),
         planners=await PlannerStore(postgres).list_admitted(id),
-        webhooks=[webhook.replace(url=urljoin(webhook.url, "/")) for webhook in webhooks],
+        webhooks=[replace(webhook, url=urljoin(webhook.url, "/")) for webhook in webhooks],
     )
 
 
@@ -256,7 +257,7 @@ async def list_context(
     entries = (await services.context.store.list_entries(id, limit, offset, superseded=superseded))[::-1]
     people = await services.adapters.registry.list_people([entry.by for entry in entries if entry.by])
     names = {person.uid: person.name for person in people}
-    return [entry.replace(author=entry.by and names.get(entry.by, PLANNER)) for entry in entries]
+    return [replace(entry, author=entry.by and names.get(entry.by, PLANNER)) for entry in entries]
 
 
 @route("DELETE /projects/{id}/context/{note}", errors=[404])
@@ -326,7 +327,7 @@ async def _store_entry(
             advice = "Load the project's context again, and change a current entry."
             raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
         await editor.require_may_remove(stream, replaced, query)
-        return [new.replace(event=note.replace(replaces=replaced)), *recounts]
+        return [replace(new, event=replace(note, replaces=replaced)), *recounts]
 
     async def commit(recounts: Sequence[NewEvent]) -> list[StoredEvent]:
         return await services.adapters.journal.transact(stream, partial(decide, recounts), transaction)

@@ -7,6 +7,7 @@ or `twin`, and then further parts after colons.
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Iterator, Sequence
+from copy import replace
 from textwrap import shorten
 from typing import get_args
 
@@ -170,7 +171,7 @@ async def _add_quotes(question: Question, room: ListedRoom, services: Services) 
         text = f"{text} It may conflict with {quotes}"
         if await find_stale_limits(question, services):
             text = join_sentences(text, STALE_NOTICE)
-    return _place(question.replace(text=text, evidence=evidence), room)
+    return _place(replace(question, text=text, evidence=evidence), room)
 
 
 def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:

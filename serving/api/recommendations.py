@@ -1,6 +1,7 @@
 """Operations for a twin's recommendations and its person's choices."""
 
 from collections.abc import Sequence
+from copy import replace
 from typing import Annotated, Self
 from uuid import uuid4
 
@@ -189,7 +190,7 @@ async def _add_project(
     notes = await services.context.load_notes(id, request.context)
     decisions = await _quote_plan(id, request.context, services)
     budgets = await services.context.load_budgets(id)
-    request = request.replace(budgets=budgets, notes=interleave([notes, decisions])[::-1], group=project.members)
+    request = replace(request, budgets=budgets, notes=interleave([notes, decisions])[::-1], group=project.members)
     if services.adapters.llm.name and request.options is None:
         return await _add_members(request, project, person, services)
     return request
@@ -209,11 +210,11 @@ async def _add_members(
 
     notes = []
     for brief in briefs:
-        said = brief.replace(wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
+        said = replace(brief, wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
         notes += [ContextCitation(source=source.id, quote=f"{brief.name}: {source.dated_text}") for source in said]
     names = ", ".join(member.name for member in (person, *briefs))
     roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
-    return request.replace(notes=[*notes, *request.notes, roster], members=others)
+    return replace(request, notes=[*notes, *request.notes, roster], members=others)
 
 
 async def _quote_plan(project: str, topic: str, services: Services) -> list[ContextCitation]:

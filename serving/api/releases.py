@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from copy import replace
 
 from pydantic import ConfigDict, Field
 
@@ -230,7 +231,7 @@ async def _list_connections(services: Services, person: str) -> dict[str, str]:
 
 def _name_sources(releases: Sequence[SourceRelease], names: dict[str, str]) -> list[SourceRelease]:
     """Give sources their `names`, by ID. A twin knows only those of the files that it has learned from."""
-    return [release.replace(name=names.get(release.source, release.name)) for release in releases]
+    return [replace(release, name=names.get(release.source, release.name)) for release in releases]
 
 
 async def _require_source(services: Services, person: str, source: str) -> None:

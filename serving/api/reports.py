@@ -1,6 +1,7 @@
 """A room in short, for programs. HTTP, MCP and A2A all return this report."""
 
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import datetime
 from typing import Literal
 from zoneinfo import ZoneInfo
@@ -147,8 +148,8 @@ async def get_room(
 
     own = _report_own_part(state)
     if state.debate is None and (state.status == "open" or state.you.may_reopen):
-        own = own.replace(ballot=_report_ballot(await get_ballot(services, access, id, reader)))
-    return report.replace(you=own)
+        own = replace(own, ballot=_report_ballot(await get_ballot(services, access, id, reader)))
+    return replace(report, you=own)
 
 
 def _report_sealed(view: RoomView) -> RoomReport:
@@ -159,7 +160,7 @@ def _report_sealed(view: RoomView) -> RoomReport:
     if not view.config.asks_approval:
         return report
     answer, advice = _answer_request(report)
-    return report.replace(answer=answer, advice=advice)
+    return replace(report, answer=answer, advice=advice)
 
 
 def _report_room(state: RoomState) -> RoomReport:
@@ -185,7 +186,8 @@ def _report_room(state: RoomState) -> RoomReport:
     )
 
     if result := state.result:
-        report = report.replace(
+        report = replace(
+            report,
             outcome=result.outcome if state.status == "closed" else None,
             provisional=result.provisional,
             best_guess=result.best_guess,
@@ -194,9 +196,10 @@ def _report_room(state: RoomState) -> RoomReport:
         names = state.people.names
         held = result.winner.facts.release_tasks(state.people.participants)
         facts = held.describe(lambda uid: names.get(uid, uid), ZoneInfo(state.config.question.timezone))
-        report = report.replace(facts=facts)
+        report = replace(report, facts=facts)
     if debate := state.debate:
-        report = report.replace(
+        report = replace(
+            report,
             step=debate.step,
             proposal=debate.proposal,
             changes=debate.card.changes if debate.card else (),
@@ -209,7 +212,7 @@ def _report_room(state: RoomState) -> RoomReport:
         )
     if debate and debate.asks_approval:
         answer, advice = _answer_request(report)
-        report = report.replace(answer=answer, advice=advice)
+        report = replace(report, answer=answer, advice=advice)
     return report
 
 
@@ -258,15 +261,15 @@ def _report_own_part(state: RoomState) -> OwnReport:
     you = state.you
     own = OwnReport(response=you.response, is_asked_again=you.is_asked_again, for_you=tuple(you.for_you))
     if you.debate and state.status == "open":
-        own = own.replace(guess=you.debate.guess, is_unheard=you.debate.is_unheard)
+        own = replace(own, guess=you.debate.guess, is_unheard=you.debate.is_unheard)
     if state.debate and state.debate.you:
         answer = state.debate.you
-        own = own.replace(twin=answer.twin, reasons=answer.reasons, objection=answer.objection, notice=answer.notice)
-        return own.replace(questions=ReportedQuestion.pick_each(answer.questions))
+        own = replace(own, twin=answer.twin, reasons=answer.reasons, objection=answer.objection, notice=answer.notice)
+        return replace(own, questions=ReportedQuestion.pick_each(answer.questions))
 
     asked = state.result.questions if state.result and state.status == "open" else ()
     placed = [question.place_in(state.room_id, state.title) for question in asked]
-    return own.replace(questions=ReportedQuestion.pick_each(placed))
+    return replace(own, questions=ReportedQuestion.pick_each(placed))
 
 
 def _report_ballot(ballot: OwnBallot) -> ReportedBallot:

@@ -1,6 +1,7 @@
 """Build the configuration of a new room, and find out what of the plan it may be about."""
 
 from collections.abc import Collection, Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from statistics import mode
 from zoneinfo import ZoneInfo
@@ -37,13 +38,13 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     if request.ends:  # "Can we move it?" is only understood beside its line.
         lines = (await services.adapters.plans.load(request.project)).lines
         about = [parse_request.description, "The question is about changing:", *(lines[id].text for id in request.ends)]
-        parse_request = parse_request.replace(description="\n".join(about).strip())
+        parse_request = replace(parse_request, description="\n".join(about).strip())
     with bind_scope(project=request.project):
         parsed = await parser.parse(parse_request)
 
     config = build_room_config(request, environment, parsed)
-    context = config.question.project_context.replace(budgets=await services.context.load_budgets(request.project))
-    return config.replace(question=config.question.with_context(context))
+    context = replace(config.question.project_context, budgets=await services.context.load_budgets(request.project))
+    return replace(config, question=config.question.with_context(context))
 
 
 async def find_zone(person: str | None, services: Services) -> str | None:

@@ -4,7 +4,7 @@ import asyncio
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import aclosing
-from dataclasses import replace
+from copy import replace
 from datetime import datetime
 from functools import partial
 from typing import Annotated, Self
@@ -324,7 +324,7 @@ async def _configure_new(body: RoomIn, services: Services, access: Access, room:
     if message is None:
         raise RequestError("The project has no such message.", 404, "Leave out `from_message`.")
     config = await _configure(body, services, access, room, parser)
-    return config.replace(from_message=str(message.id))
+    return replace(config, from_message=str(message.id))
 
 
 async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> RoomQuestion:
@@ -347,7 +347,7 @@ async def _configure_without_project(services: Services, body: PreviewIn, parser
     now = services.adapters.clock.now()
 
     request = RoomRequest(project="preview", question=body.question, lists=body.lists or (), participants=(uid,))
-    request = request.replace(admits_guests=True)  # Only a link can bring the others, and that decides the mode.
+    request = replace(request, admits_guests=True)  # Only a link can bring the others, and that decides the mode.
     environment = RoomEnvironment(
         room="preview",
         names={uid: person.name},
@@ -391,12 +391,12 @@ async def create_room(
 
         config = await configure(room)
         if await has_spent_checks(config, services, access):
-            config = config.replace(is_sealed=True, wait_for_people=True, confirm=False)
+            config = replace(config, is_sealed=True, wait_for_people=True, confirm=False)
         await access.spend("new rooms")
         if access.caller.person:
-            config = config.replace(question=config.question.replace(opened_by=access.caller.person))
+            config = replace(config, question=replace(config.question, opened_by=access.caller.person))
         else:
-            config = config.replace(opener=identify_caller(access.caller))
+            config = replace(config, opener=identify_caller(access.caller))
 
         if follows:
             config = await _open_follow_up(config, follows, services, access, transaction)
@@ -468,13 +468,13 @@ async def get_room_details(
     takes_part = view.reader.person in view.config.question.participants
     state.you.may_reopen = not as_of and view.can_reopen and (state.you.may_manage or takes_part)
     if state.debate and not (access.caller.owner or _is_opener(view.config, access)):
-        state.debate = state.debate.replace(impossible=())  # Who knows the members could tell whose limit it is.
+        state.debate = replace(state.debate, impossible=())  # Who knows the members could tell whose limit it is.
     if as_of:
         return state
 
     if state.debate and state.debate.you and view.reader.person:
         own = await _explain_verdict(state.debate.you, view.reader.person, services)
-        state.debate = state.debate.replace(you=own)
+        state.debate = replace(state.debate, you=own)
     if state.status == "closed":
         plan = await services.adapters.plans.load(state.project)
         state.follow_up.ended = _list_ended_since(plan, state)
@@ -497,7 +497,7 @@ async def build_room_state(view: RoomView, services: Services, timezone: str | N
     named = await name_lines(view.config.question.project, view.list_named_lines(), view.id, services)
     state = view.build_state(timezone, named)
     if state.poll and state.poll.ends:
-        state.poll = state.poll.replace(ends=named)
+        state.poll = replace(state.poll, ends=named)
     return state
 
 
@@ -532,7 +532,7 @@ async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> O
 
     reasons = tuple(dict.fromkeys(filter(None, described)))
     draft = f"This does not work for me: {'; '.join(reasons)}" if reasons else ""
-    return own.replace(reasons=reasons, objection=own.objection or draft)
+    return replace(own, reasons=reasons, objection=own.objection or draft)
 
 
 @route("GET /rooms/{id}/events", errors=[404], streams=True, core=True)
@@ -697,13 +697,13 @@ async def get_record_markdown(services: Services, access: Access, id: Uid) -> st
     """Get a room's decision record as Markdown."""
     state = await build_room_state(await load_room(id, services, access), services)
     ends = state.debate.proposal.ends if state.debate and state.debate.proposal else ()
-    record = state.record.replace(byline=f"{state.record.byline} {await name_zone(state, services)}")
+    record = replace(state.record, byline=f"{state.record.byline} {await name_zone(state, services)}")
     if not ends:
         return format_markdown(record)
 
     title = "This would have ended" if state.status == "closed" and not state.winner else "This ends"
     section = RecordSection(name="decision", title=title, lines=tuple(line.describe() for line in ends))
-    return format_markdown(record.replace(sections=(section,)))
+    return format_markdown(replace(record, sections=(section,)))
 
 
 @route("GET /rooms", errors=[404])

@@ -4,6 +4,7 @@ Its IDs are reserved: see `is_sample`. Nobody signs in as its people, they join 
 it. So it leads to no real twin, and removing it takes nothing from anybody else.
 """
 
+from copy import replace
 from functools import cache
 
 import yaml
@@ -85,7 +86,7 @@ async def add_sample(services: Services, access: Access, uid: Uid) -> SampleOut:
         await services.twin(twin.uid).call(ProfileEditor.change_disclosure, consent, new_transaction())
 
     members = (uid, *(twin.uid for twin in sample.twins))
-    await registry.put_project(project.replace(members=members), new_transaction())
+    await registry.put_project(replace(project, members=members), new_transaction())
     return sample
 
 

@@ -1,5 +1,6 @@
 """The operator's settings: the LLM in use, and the rules for accounts."""
 
+from copy import replace
 from dataclasses import asdict
 from typing import Literal
 
@@ -182,7 +183,7 @@ async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
     if new is None:
         raise RequestError("The model has no provider.", 422, "Write its name as provider:model, or give an address.")
     if old and old.account.api_key and (old.provider, old.account.base_url) == (new.provider, new.account.base_url):
-        return connection.replace(api_key=body.api_key or old.account.api_key.get_secret_value())
+        return replace(connection, api_key=body.api_key or old.account.api_key.get_secret_value())
     return connection
 
 

@@ -1,7 +1,7 @@
 """Rooms that take up a decision again, without telling anybody who asked for that."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 
 from pydantic import ConfigDict, Field
 
@@ -80,9 +80,9 @@ async def _open_challenge(project: str, decision: Decision, objection: Object, s
     request = await _repeat_question(project, decision, [line.id for line in decision.holding], services)
     with bind_cause(replace(current_cause(), room=challenge)):
         # The title comes to head the new lines, and the old one may state the opposite. So the parser writes one.
-        config = await configure_room(challenge, request.replace(mode="debate", title=None), services.parser, services)
-    context = config.question.project_context.replace(challenges=decision.room_id)
-    await services.rooms.challenge(config.replace(question=config.question.with_context(context)), objection)
+        config = await configure_room(challenge, replace(request, mode="debate", title=None), services.parser, services)
+    context = replace(config.question.project_context, challenges=decision.room_id)
+    await services.rooms.challenge(replace(config, question=config.question.with_context(context)), objection)
 
 
 async def reconsider(room: str, person: str, services: Services, access: Access) -> str | None:
@@ -157,7 +157,8 @@ async def _repeat_question(
 
     config = earlier.config
     asked = config.question.lists
-    return request.replace(
+    return replace(
+        request,
         question=config.question.text,
         lists=tuple(map(restate_list, asked) if config.has_debate else restate_decided(asked)),
         timezone=config.question.timezone,

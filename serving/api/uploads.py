@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from copy import replace
 from datetime import date, datetime
 from typing import Annotated, BinaryIO, Literal
 
@@ -303,7 +303,7 @@ async def change_reading(services: Services, access: Access, id: str, body: Read
 
     documents = services.adapters.documents
     stored = await documents.get_upload(id)
-    await documents.choose_reading(id, stored.reading.replace(**body.model_dump(exclude_unset=True)))
+    await documents.choose_reading(id, replace(stored.reading, **body.model_dump(exclude_unset=True)))
 
 
 @route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])

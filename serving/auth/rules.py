@@ -5,7 +5,7 @@ whether the caller can access a resource, so somebody else's resource looks the 
 """
 
 from collections.abc import Callable
-from dataclasses import replace
+from copy import replace
 
 from memory.journal.membership import ResourceType
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX

@@ -1,7 +1,7 @@
 """A person's talk with their twin. A message is only stored, so that no other person waits for its answer."""
 
 from collections.abc import Collection
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from textwrap import shorten
 

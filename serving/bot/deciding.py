@@ -1,7 +1,7 @@
 """What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
 
 from collections.abc import Awaitable, Mapping
-from dataclasses import replace
+from copy import replace
 
 from parley.errors import RequestError
 from parley.rooms.public_poll import Answer

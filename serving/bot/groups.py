@@ -1,6 +1,7 @@
 """Linking a group to a project, joining it and leaving it."""
 
 from contextlib import suppress
+from copy import replace
 from secrets import token_hex
 from zoneinfo import available_timezones
 
@@ -134,7 +135,7 @@ async def set_learning(member: BotMember, update: Incoming, tapped: str = "") ->
     await member.access.require(owns_project("id"), id=group.project)
     if choice not in ("on", "off"):
         return member.bot.spell("Say /learn on, or /learn off.")
-    await member.bot.store.change_group(group.replace(learns=choice == "on"))
+    await member.bot.store.change_group(replace(group, learns=choice == "on"))
     return ""
 
 
@@ -194,7 +195,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     await seat_members(group.project, bot.services)
     if update.user == group.founder:
         await bot.services.memberships.transfer(group.project, member.uid)
-        await bot.store.change_group(group.replace(founder=None))
+        await bot.store.change_group(replace(group, founder=None))
 
     advice = bot.spell(
         "Now tell your twin here what matters to you, or send it files and voice notes. "

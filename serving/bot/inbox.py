@@ -1,7 +1,7 @@
 """What waits for a person, in their direct chat: private questions and notices."""
 
 from contextlib import suppress
-from dataclasses import replace
+from copy import replace
 
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question

@@ -6,7 +6,7 @@ direct chat repeats nothing that its group reads.
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 
 from negotiation.room_state.reader import Reader
@@ -374,7 +374,7 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
     blocks: list[Block] = [state.title, Titled(state.record.headline)]
     if state.winner and state.debate and (card := state.debate.card):
         holding = [line for line in card.lines if not line.ended]
-        blocks = _format_card(state.title, card.replace(lines=holding, notice=""))  # The count has the notice.
+        blocks = _format_card(state.title, replace(card, lines=holding, notice=""))  # The count has the notice.
 
     buttons: dict[str, BotAction] = {}
     if not state.is_final and state.debate and state.debate.proposal and not state.debate.is_under_review:

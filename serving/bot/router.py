@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import replace
+from copy import replace
 
 from pydantic import ValidationError
 
@@ -325,7 +325,7 @@ async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None
     """Handle an edit, a deletion, a departure, or a group's new ID."""
     post = await bot.store.find_post(update.chat, update.message)
     if update.kind == "moved":
-        await bot.store.change_group(group.replace(chat=update.text))
+        await bot.store.change_group(replace(group, chat=update.text))
     elif update.kind == "left" and member and member.uid in group.joined:
         return await groups.leave(member, group)
     elif update.kind == "left":

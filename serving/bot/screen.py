@@ -6,7 +6,8 @@ Callers say what a topic looks like now, and never what has changed. So every ca
 import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 
 from memory.bot.store import BotStore, SentMessage
 from parley.identity import derive_id, new_transaction
@@ -110,12 +111,12 @@ class Screen:
             sent = wanted
             await self.store.put_message(sent)
         if not sent.message:
-            sent = sent.replace(message=await self.messenger.send(self.chat, part, sent.nonce))
+            sent = replace(sent, message=await self.messenger.send(self.chat, part, sent.nonce))
             await self.store.put_message(sent)
         if sent.digest != wanted.digest:
             with suppress(ChatRefusal):  # Somebody has deleted it, which must not hold up the other messages.
                 await self.messenger.edit(self.chat, sent.message, part)
-            await self.store.put_message(wanted.replace(message=sent.message))
+            await self.store.put_message(replace(wanted, message=sent.message))
         return sent.message
 
     def _describe(self, topic: str, key: str, card: Card, part: Outgoing) -> SentMessage:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Collection, Iterable
 from contextlib import suppress
+from copy import replace
 from datetime import datetime
 
 from actors.knowing.profile.memories import build_memories
@@ -117,7 +118,7 @@ async def _restore_replaced(rewrite: JournalRewrite, person: str, erased: Collec
             inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
         elif event.item and event.ids and event.item in inherited:
             ids = inherited.pop(event.item).union(event.ids)
-            await rewrite.replace(stored, event.replace(ids=sorted(ids)))
+            await rewrite.replace(stored, replace(event, ids=sorted(ids)))
 
     rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
     await rewrite.blank(await rewrite.fetch_ids("links_to_files", ids=list(erased)))
@@ -476,7 +477,7 @@ class JournalErasure:
             spans = holes[stored.event.sha256]
             mentions = stored.event.mentions
             kept = [mention for mention in mentions if not any(start <= mention.start < end for start, end in spans)]
-            await rewrite.replace(stored, stored.event.replace(mentions=kept))
+            await rewrite.replace(stored, replace(stored.event, mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
         """Make the "forget" request with this event ID permanent. Events from files and posts stay, but hidden."""

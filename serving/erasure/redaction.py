@@ -6,6 +6,7 @@ An adopted decision keeps its wording.
 
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping
+from copy import replace
 from itertools import chain
 from typing import Self
 from zoneinfo import ZoneInfo
@@ -91,27 +92,27 @@ class HiddenWords:
         """Return the event at this stream version with its hidden words erased, or unchanged if it has none."""
         if isinstance(event, ResultReached):
             kept = [question for question in event.result.questions if question.id not in self._hidden_questions]
-            return event.replace(result=event.result.replace(questions=kept))
+            return replace(event, result=replace(event.result, questions=kept))
         if version not in self._hidden:
             return event
 
         match event:
             case PositionWritten(opening=opening):
                 if opening.position and version not in self._standing:
-                    opening = opening.replace(position=opening.position.replace(text=ERASED))
+                    opening = replace(opening, position=replace(opening.position, text=ERASED))
                 if version in self._hidden_notes:
-                    opening = opening.replace(note=_blank(opening.note))
+                    opening = replace(opening, note=_blank(opening.note))
                 return PositionWritten(opening=opening)
             case MessageWritten(message=message):
-                return event.replace(message=message.replace(text=ERASED, basis=""))
+                return replace(event, message=replace(message, text=ERASED, basis=""))
             case Submitted(submission=Message() as message):
-                return event.replace(submission=message.replace(text=ERASED))
+                return replace(event, submission=replace(message, text=ERASED))
             case Submitted(submission=NoteCorrected() | WordsConfided() as words):
-                return event.replace(submission=words.replace(text=ERASED))
+                return replace(event, submission=replace(words, text=ERASED))
             case NoteExtended(entries=entries):
-                return event.replace(entries=_blank(entries))
+                return replace(event, entries=_blank(entries))
             case ProposalMade():
-                return event.replace(proposal=None)
+                return replace(event, proposal=None)
             case PersonAsked():
                 return PersonAsked(question=None)
             case _:
@@ -132,7 +133,7 @@ def remove_evidence(event: JournalEvent, person: str, erased: Collection[str]) -
             return map_texts(event, blank)
         case ResultReached(result=result):
             questions = [map_texts(question, blank) for question in result.questions]
-            return event.replace(result=result.replace(questions=questions))
+            return replace(event, result=replace(result, questions=questions))
         case _:
             return event
 
@@ -168,12 +169,12 @@ class Pseudonym:
         if isinstance(event, ResultReached):
             asked = event.result.questions
             kept = [question for question in asked if (question.person, question.kind) != (self._person, "private")]
-            event = event.replace(result=event.result.replace(questions=kept))
+            event = replace(event, result=replace(event.result, questions=kept))
         if isinstance(event, VerdictsGiven) and event.check.person == self._person:
-            workload = event.check.workload and event.check.workload.replace(working_hours=None)
-            event = event.replace(check=event.check.replace(workload=workload, known_limits=()))
+            workload = event.check.workload and replace(event.check.workload, working_hours=None)
+            event = replace(event, check=replace(event.check, workload=workload, known_limits=()))
         if isinstance(event, ActionRecorded) and event.person == self._person and event.note:
-            event = event.replace(note=ERASED)
+            event = replace(event, note=ERASED)
         return map_texts(event, self._replace_text, self._replace_key)
 
     def _replace_key(self, key: str) -> str:
@@ -233,7 +234,7 @@ def _list_days(history: RoomHistory) -> list[Option]:
 
 def _blank(sources: Collection[Source]) -> list[Source]:
     """Return the sources with their text erased."""
-    return [source.replace(text=ERASED) for source in sources]
+    return [replace(source, text=ERASED) for source in sources]
 
 
 def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:

@@ -1,6 +1,7 @@
 """Carry an erasure into the rooms that used what is erased: withdraw it there, and delete the words that this hides."""
 
 from collections.abc import Collection, Sequence
+from copy import replace
 
 from memory.erasure.dependents import erase_answers
 from memory.erasure.payloads import dump_event, get_event_id, map_texts, walk_objects
@@ -56,7 +57,7 @@ async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Colle
         config = stored.event.config
         context = [text for text in config.question.context if text not in notes]
         description = "" if config.question.description in notes else config.question.description
-        redacted = config.replace(question=config.question.replace(context=context, description=description))
+        redacted = replace(config, question=replace(config.question, context=context, description=description))
         await _replace(rewrite, stored, RoomOpened(config=redacted))
         await _erase_prose(rewrite, stored.stream)
 
@@ -77,7 +78,7 @@ async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> 
 async def erase_quoted_questions(rewrite: JournalRewrite, stream: str) -> None:
     """Erase the mediator's words from twins' copies of what their people confided in the room `stream`."""
     for stored in select(await rewrite.fetch_events("confidences_of_room", stream=stream), WordsPosted):
-        await rewrite.replace(stored, stored.event.replace(about=""))
+        await rewrite.replace(stored, replace(stored.event, about=""))
 
 
 async def _erase_prose(rewrite: JournalRewrite, stream: str) -> None:
@@ -85,7 +86,7 @@ async def _erase_prose(rewrite: JournalRewrite, stream: str) -> None:
     opening = (await _load_room(rewrite, stream))[0].narrow(RoomOpened)
     config = opening.event.config
     if config.model:
-        redacted = config.replace(question=config.question.replace(searches=()))
+        redacted = replace(config, question=replace(config.question, searches=()))
         await _replace(rewrite, opening, RoomOpened(config=redacted))
         await _withdraw(rewrite, stream, Withdrawal(person=None))
 
@@ -129,7 +130,7 @@ async def _replace(rewrite: JournalRewrite, stored: StoredEvent, event: JournalE
     """Rewrite a stored event. If it is a room's opening, the configuration keeps its original hash."""
     if isinstance(event, RoomOpened) and event != stored.event:
         original = stored.narrow(RoomOpened).event.config
-        event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
+        event = RoomOpened(config=replace(event.config, redacted_from=original.hash))
     await rewrite.replace(stored, event)
 
 
@@ -139,7 +140,7 @@ def _retitle(event: JournalEvent, before: JournalEvent, after: JournalEvent) -> 
         case PlanAmended(decision=decision), RoomOpened(config=old), RoomOpened(config=new) if (
             old.short_title != new.short_title
         ):
-            return event.replace(decision=decision.replace(title=new.short_title))
+            return replace(event, decision=replace(decision, title=new.short_title))
         case _:
             return event
 

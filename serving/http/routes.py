@@ -3,6 +3,7 @@
 import re
 import sys
 from collections.abc import Awaitable, Callable
+from copy import replace
 from http import HTTPStatus
 from importlib import import_module
 from pkgutil import walk_packages
@@ -100,7 +101,7 @@ def _build_endpoint(operation: Operation[..., Any]) -> Endpoint:
     parameters = []
     for name, parameter in operation.signature.parameters.items():
         if parameter.kind is not parameter.KEYWORD_ONLY:
-            parameters.append(parameter.replace(annotation=_HTTP_PARAMETERS.get(name, parameter.annotation)))
+            parameters.append(replace(parameter, annotation=_HTTP_PARAMETERS.get(name, parameter.annotation)))
     endpoint.__name__ = operation.name
-    vars(endpoint)["__signature__"] = operation.signature.replace(parameters=parameters)
+    vars(endpoint)["__signature__"] = replace(operation.signature, parameters=parameters)
     return endpoint

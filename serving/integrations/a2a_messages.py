@@ -6,7 +6,7 @@ covers concurrent copies and crashes. A receipt in Postgres also stops a late co
 
 import json
 import re
-from dataclasses import replace
+from copy import replace
 from typing import Any
 
 from a2a.helpers import get_data_parts, get_message_text, new_data_part

@@ -1,7 +1,7 @@
 """Rebuild Mem0, the search index and the graph from the journal."""
 
 import asyncio
-from dataclasses import replace
+from copy import replace
 
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn

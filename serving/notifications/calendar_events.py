@@ -1,7 +1,8 @@
 """Converts the meetings and tasks of the plan to iCalendar (RFC 5545 and RFC 7986)."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
 from typing import TYPE_CHECKING, Any, Literal
 from zoneinfo import ZoneInfo
@@ -115,11 +116,11 @@ def _write_series(meeting: Meeting, zone: ZoneInfo, ended_at: datetime | None) -
         return None
 
     if meeting.is_whole_days(zone):  # Its end must be a date, like its start.
-        series = series.replace(start_time=None, end_time=None)
+        series = replace(series, start_time=None, end_time=None)
     if ended_at and (dropped := meeting.list_times(zone, ended_at)):
-        series = series.replace(last_day=dropped[0].start.date() - timedelta(days=1))
+        series = replace(series, last_day=dropped[0].start.date() - timedelta(days=1))
     elif series.has_end:
-        series = series.replace(last_day=meeting.list_times(zone)[-1].start.date())
+        series = replace(series, last_day=meeting.list_times(zone)[-1].start.date())
     return write_rule(series, zone)
 
 

@@ -5,6 +5,7 @@ They hold the room's question, its headline, and what that means for the reader.
 """
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import date, datetime
 from textwrap import shorten
 from zoneinfo import ZoneInfo
@@ -212,7 +213,7 @@ def _list_times(decision: Decision, line: PlanLine, person: str, day: date | Non
         if day is None:
             described.append(f"{meeting.label}: {meeting.describe_time(zone, viewer)}")
             continue
-        for time in meeting.replace(skips=()).list_times(zone, span_days(day, day, zone).start):
+        for time in replace(meeting, skips=()).list_times(zone, span_days(day, day, zone).start):
             if time.start.astimezone(zone).date() == day:
                 when = format_period(time.start, time.end, zone if meeting.is_whole_days(zone) else viewer)
                 described.append(f"{meeting.label}: {when}")

@@ -1,5 +1,6 @@
 """Builds notification e-mails and their calendar invitations (iTIP, RFC 5546, over iMIP, RFC 6047)."""
 
+from copy import replace
 from email.message import EmailMessage
 
 from memory.notifications.addresses import EmailSettings
@@ -57,7 +58,7 @@ def compose_notification(
         subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
     if content.settled:
         listed = [f"{each.title} ({each.project_title})\n{each.text}" for each in content.settled]
-        content = content.replace(text="\n\n".join([*listed, content.text, _HOW_TO_REVIEW]))
+        content = replace(content, text="\n\n".join([*listed, content.text, _HOW_TO_REVIEW]))
     body = (_BODY + _FOOTER).format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
 
     message = mailer.compose(recipient.address, subject, body)

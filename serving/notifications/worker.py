@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Collection
+from copy import replace
 from datetime import UTC, date, datetime
 
 from memory.journal.events import PostgresJournal
@@ -246,7 +247,7 @@ class NotificationWorker:
         for decision in reversed((await self._plans.load(notification.project)).decisions):  # cancellations first
             is_own = subject in (decision.room_id, *(line.id for line in decision.lines))
             if is_own or any(line.ended_by == subject for line in decision.lines):
-                about = notification.replace(stream=room_address(decision.room_id))
+                about = replace(notification, stream=room_address(decision.room_id))
                 mailed = await self._outbox.list_mailed_events(about)
                 known = {sent.uid for sent in mailed}
                 updates = list_updates(decision, notification.person, mailed)

@@ -4,6 +4,7 @@ import asyncio
 import json
 import re
 from collections.abc import Iterable, Iterator
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from functools import partial
@@ -188,7 +189,7 @@ class _Withdrawn:
             case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(cited.id for cited in answer.evidence)}:
                 return blank_answer(event)
             case WordsPosted(about=str(), room=str(id)) if room_address(id) in self.rooms:
-                return event.replace(about="")
+                return replace(event, about="")
             case MessageWritten() | PersonAsked() if room in self.rooms:
                 return self.rooms[room].redact(stored)
             case _:

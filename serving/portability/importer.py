@@ -9,7 +9,7 @@ import re
 import zlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from copy import replace
 from functools import partial
 from itertools import batched, groupby
 from typing import IO
@@ -96,7 +96,7 @@ class ExportImporter:
         """Store the person, files and events that are missing. Return the number of new files."""
         adapters = self._adapters
         if not await adapters.registry.list_people([self._uid]):
-            await adapters.registry.put_person(self.manifest.person.replace(uid=self._uid), self._transaction)
+            await adapters.registry.put_person(replace(self.manifest.person, uid=self._uid), self._transaction)
 
         hashes = await adapters.postgres.run(
             lambda connection: JournalRewrite(connection).fetch_ids("files_by", person=self._uid)
@@ -232,7 +232,7 @@ class ExportImporter:
             if not isinstance(exported.event, TwinEvent | Erased):
                 raise ValueError("not a twin's event")
             stored = StoredEvent.model_validate_json(self._replace_ids(exported.model_dump_json()))
-            yield stored.replace(stream=twin_address(self._uid), event=self._detach(stored))
+            yield replace(stored, stream=twin_address(self._uid), event=self._detach(stored))
 
     def _detach(self, stored: StoredEvent) -> Event:
         """Return an exported event without its references to the other server's projects and people.
@@ -243,17 +243,17 @@ class ExportImporter:
         match event := stored.event:
             case MessageSent():
                 sender = self._uid if event.role == "person" else "a guest"
-                return event.replace(project=None, sender=sender, needs_extraction=is_waiting)
+                return replace(event, project=None, sender=sender, needs_extraction=is_waiting)
             case ChoiceMade() if not is_waiting:
-                return event.replace(own_words="")
+                return replace(event, own_words="")
             case Forgotten():
-                return event.replace(projects=())
+                return replace(event, projects=())
             case WordsPosted():
-                return event.replace(project=None, room=None, context=(), needs_extraction=is_waiting)
+                return replace(event, project=None, room=None, context=(), needs_extraction=is_waiting)
             case LimitsConfirmed():
-                return event.replace(sources=[self._sources.get(source, source) for source in event.sources])
+                return replace(event, sources=[self._sources.get(source, source) for source in event.sources])
             case ProjectScoped():
-                return event.replace(project=None)
+                return replace(event, project=None)
             case _:
                 return event
 

@@ -8,6 +8,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
+from copy import replace
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
@@ -370,7 +371,8 @@ class RecountScheduler:
             # Its first check may be on its way, without the change. A room that then closes is checked for conflicts.
             return config.wait_for_people and at > config.question.asked_at and not history.completed_rounds
 
-        question = history.build_question(history.current).replace(
+        question = replace(
+            history.build_question(history.current),
             messages=list_heard(history),
             briefing=await load_briefing(self.project, config),
             cited=Debate(history).list_cited(person),

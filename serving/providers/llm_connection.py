@@ -9,6 +9,7 @@ import logging
 import math
 import time
 from contextlib import AsyncExitStack
+from copy import replace
 from typing import Literal
 
 from cryptography.fernet import InvalidToken
@@ -49,7 +50,7 @@ class LlmConnection(Value):
 
     def apply(self, environment: Settings) -> Settings:
         """Return settings that use this LLM."""
-        return environment.model_copy(update={"model": environment.model.replace(**self.model_dump())})
+        return environment.model_copy(update={"model": replace(environment.model, **self.model_dump())})
 
 
 class ActiveLlm:

@@ -1,7 +1,7 @@
 """Rooms and tasks as a twin's chat cites them, so that erasing one also erases the answers that mention it."""
 
 from collections.abc import Mapping
-from dataclasses import replace
+from copy import replace
 from datetime import date
 
 from actors.chatting.workspace import OwnTask, ToolResult

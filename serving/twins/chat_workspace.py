@@ -1,7 +1,7 @@
 """Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import date
 from textwrap import shorten
 from zoneinfo import ZoneInfo
@@ -195,7 +195,7 @@ class ChatWorkspace:
             question = "\n".join(["\nWhich do you take?", *picks.lines])
             offered = ranking.group_question
             if offered and offered.options and tool.group_question:
-                offered = offered.replace(question=tool.group_question)
+                offered = replace(offered, question=tool.group_question)
             results.append(ToolResult(question, pick_list=picks, group_question=offered))
         return results
 

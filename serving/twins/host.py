@@ -5,7 +5,8 @@ layers below only name `open_twin_factory` as the entry point of a host.
 """
 
 import asyncio
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from functools import partial
 from importlib import import_module
 from typing import Any

@@ -1,6 +1,7 @@
 """Gather what a project knows for a question: its notes, shared documents, conversation and plan."""
 
 from collections.abc import Collection, Iterable
+from copy import replace
 from operator import attrgetter
 from zoneinfo import ZoneInfo
 
@@ -183,5 +184,5 @@ def _list_done_tasks(plan: ProjectPlan) -> list[ContextCitation]:
 
 def _fit(texts: Iterable[ContextCitation], max_chars: int) -> list[ContextCitation]:
     """Return the first texts that fit into so many characters. A very long one is cut."""
-    cut = (text.replace(quote=text.quote[:_TEXT_CHARS]) for text in texts)
+    cut = (replace(text, quote=text.quote[:_TEXT_CHARS]) for text in texts)
     return take_fitting(cut, lambda text: len(text.quote), max_chars)

@@ -1,6 +1,7 @@
 """Checks rooms for recounts and conflicts: in a job if that may ask the LLM, for which the projector never waits."""
 
 from collections.abc import Mapping, Sequence
+from copy import replace
 from typing import Any
 
 from actors.hosting.directory import Directory
@@ -64,7 +65,7 @@ class RoomChecks:
         """Return what a person's twin is reading, of their files and their queued messages."""
         imports = await self._adapters.documents.check_imports(person)
         messages = await TextQueue(self._adapters.postgres, person).list_messages()
-        return imports.replace(is_awaited=imports.is_awaited or bool(messages))
+        return replace(imports, is_awaited=imports.is_awaited or bool(messages))
 
     async def follow_reading(self, person: str) -> None:
         """Queue a job that tells a person's rooms how far their text has been read."""

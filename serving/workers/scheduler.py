@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
+from copy import replace
 from datetime import timedelta
 from typing import Any
 
@@ -123,7 +124,7 @@ class Scheduler:
         """
         args = dict(job.args)
         postponed = args.pop(_POSTPONED, 0)
-        job = job.replace(args=args)
+        job = replace(job, args=args)
 
         try:
             outcome = await self._dispatch(job.task, args)
@@ -141,7 +142,7 @@ class Scheduler:
         """Queue a job again for later, without using up an attempt. The delay grows with `postponed`, its count."""
         delay_s = _POSTPONEMENT.compute_delay(postponed) * self._adapters.settings.pause_scale
         at = SystemClock().now() + timedelta(seconds=delay_s)
-        later = job.replace(args=job.args | {_POSTPONED: postponed + 1}, at=at)
+        later = replace(job, args=job.args | {_POSTPONED: postponed + 1}, at=at)
         await self._adapters.postgres.enqueue([later])
 
     async def _settle(self, job: QueuedJob, outcome: JobOutcome) -> None:

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Sequence
+from copy import replace
 
 from actors.advising.watching import WatchRequest
 from actors.hosting.directory import Directory
@@ -72,7 +73,7 @@ async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> None
 
     # After a crash, the twin returns the notice that it has stored, which has not read what came since.
     read_until = record.read_until if record else request.read_until
-    await store.finish(watch.replace(read_until=read_until), now, record.request.id if record else None)
+    await store.finish(replace(watch, read_until=read_until), now, record.request.id if record else None)
 
 
 def _measure(event: NewsEvent) -> int:
@@ -89,7 +90,7 @@ async def _build_request(
     texts = {text.id: text for text in await twins.twin(watch.person).call(Twin.read_project_texts, project, ids)}
     texts |= _cite_decisions(plan)
     news = [texts[event.id] for event in events if event.id in texts]
-    news = [text.replace(quote=text.quote[:_TEXT_CHARS]) for text in news]
+    news = [replace(text, quote=text.quote[:_TEXT_CHARS]) for text in news]
 
     ranked = await adapters.plans.rank(project, plan, " ".join(text.quote for text in news)[:_TEXT_CHARS])
     rooms = await query_rooms(adapters.journal, "open_rooms", projects=[project], person="")
@@ -99,7 +100,7 @@ async def _build_request(
         project=project,
         now=adapters.clock.now(),
         description=await ProjectContextService(adapters).store.get_description(project),
-        plan=plan.replace(decisions=ranked),
+        plan=replace(plan, decisions=ranked),
         open_questions=tuple(room.title for room in rooms[-_MAX_OPEN_QUESTIONS:] if not room.summary.is_under_review),
         news=tuple(news),
         new_entries=tuple(event.id for event in events if event.kind == "preference_stated"),

@@ -1,5 +1,6 @@
 """A room reads what its project knows."""
 
+from copy import replace
 from unittest.mock import AsyncMock, Mock
 
 import pytest
@@ -63,7 +64,7 @@ async def test_a_briefing_has_the_notes_and_the_decisions_of_other_rooms(team: T
     assert briefing.notes == ("A week away.", "No flights.")
     assert list(briefing.lines.values()) == ["Lisbon"]
     assert first.evidence_id in briefing.sources
-    with_guests = CONFIG.replace(question=CONFIG.question.replace(admits_guests=True))
+    with_guests = replace(CONFIG, question=replace(CONFIG.question, admits_guests=True))
     assert await team.context.load_briefing(with_guests) == ProjectBriefing()
 
 

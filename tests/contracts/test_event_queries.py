@@ -1,5 +1,6 @@
 """Statements that reach into the JSON of events, which no type checker follows."""
 
+from copy import replace
 from datetime import UTC, datetime
 from functools import partial
 
@@ -24,7 +25,7 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
     questions = [Question(id=uid, person=uid, kind="private", text=f"Advice for {uid}") for uid in ("ana", "ben")]
     samples = await list_room_events()
     result = next(sample.result for sample in samples if isinstance(sample, ResultReached))
-    asking = ResultReached(result=result.replace(questions=questions))
+    asking = ResultReached(result=replace(result, questions=questions))
     stream = new_stream("room")
     events = [*samples, asking, Submitted(submission=Left(person="ana"))]
     await journal.append([event_of(stream, str(n), event) for n, event in enumerate(events)], "t")

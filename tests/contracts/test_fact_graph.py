@@ -1,6 +1,7 @@
 """The `FactGraph` contract, on FalkorDB and Neo4j."""
 
 import asyncio
+from copy import replace
 from datetime import timedelta
 
 import pytest
@@ -291,7 +292,7 @@ async def test_document_links_to_mentions(graph: GraphitiGraph) -> None:
 
 
 async def test_a_retraction_leaves_no_node_for_the_next_to_check(graph: GraphitiGraph) -> None:
-    tea, jazz = (make_fact("LIKES", name, day(3), slot=name).replace(evidence_id=name) for name in ("tea", "jazz"))
+    tea, jazz = (replace(make_fact("LIKES", name, day(3), slot=name), evidence_id=name) for name in ("tea", "jazz"))
     await graph.put_facts([tea, jazz])
     await graph.retract("person-ana", ["tea"])
     nodes = await graph.cypher(

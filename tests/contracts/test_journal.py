@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -212,7 +213,7 @@ LEDGER_ENTRIES = [
 async def test_of_entries_against_the_same_plan_only_one_is_stored(journal: Journal, entry: LedgerEvent) -> None:
     project = new_stream("project")
     twin = new_stream()
-    checked = entry.replace(checked_version=0)
+    checked = replace(entry, checked_version=0)
     appends = (journal.append([event(twin, key), event_of(project, key, checked)], "t") for key in "abc")
 
     results = await asyncio.gather(*appends, return_exceptions=True)

@@ -1,6 +1,6 @@
 """A twin tells the real graph when its person's entries ended."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import UTC, datetime
 from unittest.mock import patch
 

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Iterator
+from copy import replace
 from pathlib import Path
 from uuid import uuid4
 
@@ -25,7 +26,7 @@ def storage() -> Iterator[S3Storage]:
 @pytest.fixture(params=["folder", "bucket"])
 def store(request: pytest.FixtureRequest, storage: S3Storage, tmp_path: Path) -> ObjectStore:
     s3 = S3Settings.model_validate_json(own) if (own := os.environ.get("PARLEY_TEST_S3")) else storage.settings
-    return FolderStore(tmp_path) if request.param == "folder" else S3Store(s3.replace(prefix=f"{uuid4()}/"))
+    return FolderStore(tmp_path) if request.param == "folder" else S3Store(replace(s3, prefix=f"{uuid4()}/"))
 
 
 async def test_put_read_list_and_remove(store: ObjectStore) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -203,7 +204,7 @@ async def test_only_the_owner_of_the_lease_advances_and_only_from_where_the_inde
     for _ in range(2):
         await in_postgres.write("ana", make_messages(1), advance=Advance(fence, 0, 1))
 
-    for advance in (Advance(fence, 5, 6), Advance(fence.replace(epoch=epoch - 1), 1, 2)):
+    for advance in (Advance(fence, 5, 6), Advance(replace(fence, epoch=epoch - 1), 1, 2)):
         with pytest.raises(Fenced):
             await in_postgres.write("ana", make_messages(2), advance=advance)
     assert await in_postgres.get_status("ana") == (1, 1, 1)

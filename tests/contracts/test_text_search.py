@@ -1,5 +1,6 @@
 """The search of a project's texts, in Postgres and in memory."""
 
+from copy import replace
 from typing import Any
 from uuid import uuid4
 
@@ -85,7 +86,7 @@ async def test_withdrawn_and_replaced_texts_take_no_place(project: Project) -> N
     replaced = PassagesReplaced(person="ben", sha256="b" * 64, ids=[str(passage.id)])
     await project.add(replaced)
     assert await project.read("all", "van", 1) == ["a van that stays here"]
-    await project.add(replaced.replace(is_undone=True))
+    await project.add(replace(replaced, is_undone=True))
     assert await project.read("passages") == ["shared van"]
 
 

@@ -1,7 +1,7 @@
 """A short run of `python -m evals chaos`, and a check that its audit detects faults."""
 
 from collections.abc import Iterator
-from dataclasses import replace
+from copy import replace
 
 import pytest
 

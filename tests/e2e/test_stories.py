@@ -1,6 +1,7 @@
 """The bundled demo stories, run against a real server."""
 
 import json
+from copy import replace
 from pathlib import Path
 
 from parley.client import Client
@@ -47,7 +48,7 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["halloumi"], private=["Sardines"])
-    relaxed = load_story("barbecue").replace(expect=wrong).adapt_to_llm().expect
+    relaxed = replace(load_story("barbecue"), expect=wrong).adapt_to_llm().expect
     assert [len([*check_room(expect, room)]) for expect in (wrong, relaxed)] == [4, 1]
     with Client(keyless_server.url) as client:
         own, other = (
@@ -57,7 +58,7 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
         reply = client.chat(ana.id, message=ana.ask, session_id="s")
     found = [any(check_vote(ana, votes, verdicts, has_agreed=False)) for votes in (own, own * 2, other, [])]
     assert found == [False, True, True, True]
-    assert any(check_answer(ana.replace(names=["caviar"]), reply))
+    assert any(check_answer(replace(ana, names=["caviar"]), reply))
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []})))
 
 

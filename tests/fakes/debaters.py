@@ -1,6 +1,7 @@
 """A scripted mediator and scripted twins, and a harness that holds debates between them in memory."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
@@ -103,7 +104,7 @@ class Debater:
         other = next(said for said in question.messages if said.person not in (self.person, MEDIATOR))
         reply = self._say(self.knows, "fact")
         note = [Source(id=f"{self.person}-addition", text=self.adds)] if self.adds else []
-        return Rejoinder(reply=reply and reply.replace(replies_to=other.id), note=note)
+        return Rejoinder(reply=reply and replace(reply, replies_to=other.id), note=note)
 
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         self._enter("check")
@@ -132,7 +133,7 @@ class Debater:
             vetoes=_find_breaches(self.limits, lines),
             doubts=_find_breaches(self.doubts, lines),
         )
-        return verdict.replace(against=[entry.id for entry in entries if verdict.is_against])
+        return replace(verdict, against=[entry.id for entry in entries if verdict.is_against])
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -152,7 +153,7 @@ class Debater:
 
     def _guess(self) -> Message | None:
         guess = self._say(self.guesses, "principle")
-        return guess and guess.replace(kind="guess", basis="An old remark.", sure=85)
+        return guess and replace(guess, kind="guess", basis="An old remark.", sure=85)
 
     def _enter(self, step: str) -> None:
         self.asked.append(step)
@@ -187,7 +188,7 @@ class DebateHarness(RoomHarness):
         return Rooms(self.journal, self.clock)
 
     async def open_plan(self, title: str, text: str, ends: Sequence[str] = ()) -> PublicDebate:
-        self.config = self.config.replace(is_plan=True, wait_for_people=False)
+        self.config = replace(self.config, is_plan=True, wait_for_people=False)
         await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text, ends=ends))
         return await self.run()
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -116,13 +117,13 @@ class ScriptedTwin:
         if label in self.busy_at and self.person in question.optional:
             return Verdict(option=option.id, rating=0, misses=(1,))
         if label in self.busy_at:
-            return Verdict(option=option.id, rating=0, vetoes=(limit.replace(kind="time"),))
+            return Verdict(option=option.id, rating=0, vetoes=(replace(limit, kind="time"),))
 
         rating = self.likes.get(label)
         verdict = Verdict(option=option.id, rating=rating, doubts=(limit,) if label in self.unchecked else ())
         if verdict.is_for:
-            return verdict.replace(supporting=[f"{self.person}-{label}"])
-        return verdict.replace(against=[f"{self.person}-{label}"]) if verdict.is_against else verdict
+            return replace(verdict, supporting=[f"{self.person}-{label}"])
+        return replace(verdict, against=[f"{self.person}-{label}"]) if verdict.is_against else verdict
 
     async def _enter(self, what: str) -> None:
         self.asked.append(what)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Generator
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import replace
+from copy import replace
 from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock, patch
@@ -47,12 +47,12 @@ async def _judge_without_memory(panel: Panel, person: str, question: Any, draft:
 
 
 def _let_marks_lift_all(answers: Answers, verdict: Any, own_veto: Any) -> Any:
-    return _apply(answers, verdict.replace(vetoes=()) if answers.favours(verdict.option) else verdict, own_veto)
+    return _apply(answers, replace(verdict, vetoes=()) if answers.favours(verdict.option) else verdict, own_veto)
 
 
 def _carry_agreement_over(debate: Debate, person: str) -> Any:
     last = debate._answers[person][-1]
-    return last.replace(proposal=debate.resolution_id) if isinstance(last, Agreed) else last
+    return replace(last, proposal=debate.resolution_id) if isinstance(last, Agreed) else last
 
 
 def _forget_earlier_objections(debate: Any, person: str) -> str:
@@ -88,24 +88,24 @@ def _delete_with_lines(system: System, room: str) -> None:
     events = system._journal.share(project_address(PROJECT)).events
     for stored in select(events, PlanAmended):
         if stored.event.decision.room_id == room:
-            emptied = stored.event.replace(decision=stored.event.decision.replace(lines=()))
-            system._journal.overwrite(stored.replace(event=emptied))
+            emptied = replace(stored.event, decision=replace(stored.event.decision, lines=()))
+            system._journal.overwrite(replace(stored, event=emptied))
 
 
 def _revive_replaced(decision: Any, challenged: Any, plan: Any) -> Any:
     replaced = [line for line in plan.lines.values() if line.ended_by == challenged.room_id]
-    return decision.replace(lines=[line.replace(state="holds", ended_by=None) for line in replaced])
+    return replace(decision, lines=[replace(line, state="holds", ended_by=None) for line in replaced])
 
 
 def _open_tasks_of_leavers(ledger: Ledger, entry: Any) -> Any:
-    return [line.replace(state="holds") for line in ledger._lines.values() if line.owner == entry.member]
+    return [replace(line, state="holds") for line in ledger._lines.values() if line.owner == entry.member]
 
 
 def _hold_all(ledger: Ledger, now: Any) -> Any:
     """Return a plan in which ended lines seem to hold."""
     plan = _read(ledger, now)
-    decisions = [each.replace(lines=[line.replace(state="holds") for line in each.lines]) for each in plan.decisions]
-    return plan.replace(decisions=decisions)
+    decisions = [replace(each, lines=[replace(line, state="holds") for line in each.lines]) for each in plan.decisions]
+    return replace(plan, decisions=decisions)
 
 
 async def _read_ledger_without_history(journal: RoomJournal) -> Ledger:
@@ -121,7 +121,9 @@ def _count_all_as_answered(debate: Debate) -> Any:
 def _forget_objections_on_restart(history: RoomHistory, stored: Any) -> None:
     """Replay a room as a process would that had kept a person's veto only in its memory."""
     if isinstance(stored.event, Submitted) and isinstance(stored.event.submission, Objected):
-        stored = stored.replace(event=stored.event.replace(submission=stored.event.submission.replace(is_veto=False)))
+        stored = replace(
+            stored, event=replace(stored.event, submission=replace(stored.event.submission, is_veto=False))
+        )
     apply_event(history, stored)
 
 

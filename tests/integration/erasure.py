@@ -1,6 +1,6 @@
 """Build an eraser over the stores of a `TwinHarness`."""
 
-from dataclasses import replace
+from copy import replace
 from unittest.mock import AsyncMock
 
 from parley.settings import ErasureSettings

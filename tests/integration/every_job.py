@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Awaitable, Callable
+from copy import replace
 from typing import Any
 
 from actors.advising.suggestions import SUGGEST
@@ -95,7 +96,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
-    match = MatchRequest(profile=profile, question=question.replace(text="Sushi for dinner?"))
+    match = MatchRequest(profile=profile, question=replace(question, text="Sushi for dinner?"))
     remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),

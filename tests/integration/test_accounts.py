@@ -3,6 +3,7 @@
 import asyncio
 import time
 from collections.abc import AsyncIterator
+from copy import replace
 from pathlib import Path
 from uuid import uuid4
 
@@ -34,7 +35,7 @@ class User:
         self.person = Person(uid=self.uid, name="Ana")
 
     def issue(self, **fields: str | None) -> SignInToken:
-        return SignInToken(session=uuid4().hex, person=self.uid, issued_at=time.time()).replace(**fields)
+        return replace(SignInToken(session=uuid4().hex, person=self.uid, issued_at=time.time()), **fields)
 
     async def sign_in(self, token: SignInToken | None = None) -> str:
         token = token or self.issue()
@@ -163,9 +164,9 @@ async def test_who_may_create_projects(ana: User, accounts: AccountStore) -> Non
 
     policy = await accounts.load_policy()
     assert await list_rights() == [False, True]
-    await accounts.set_policy(policy.replace(project_creators="everybody"))
+    await accounts.set_policy(replace(policy, project_creators="everybody"))
     assert await list_rights() == [True, True]
-    await accounts.set_policy(policy.replace(project_creators="operators"))
+    await accounts.set_policy(replace(policy, project_creators="operators"))
     await accounts.change(ana.uid, AccountChange(may_create_projects=True))
     assert await list_rights() == [True, False]
 
@@ -188,7 +189,7 @@ async def test_refused_files_are_not_kept(
     await accounts.change(ana.uid, AccountChange(storage_mb=1))
     assert await upload(b"note") == 202
     assert sorted(await asyncio.gather(*(upload(byte * 600_000) for byte in (b"a", b"b", b"c")))) == [202, 413, 413]
-    await accounts.set_policy((await accounts.load_policy()).replace(server_storage_mb=0))
+    await accounts.set_policy(replace(await accounts.load_policy(), server_storage_mb=0))
     assert [await upload(b"note"), await upload(b"another")] == [202, 507]
     assert len(folder.list_keys()) == 2
 

@@ -1,6 +1,7 @@
 """What a debate reads of its project's plan, and how it ends lines of it. Mediators and twins are scripted."""
 
 from collections.abc import AsyncIterator, Iterator, Sequence
+from copy import replace
 from datetime import date, timedelta
 from itertools import count
 from pathlib import Path
@@ -68,7 +69,7 @@ class Team:
     def configure(self, id: str, people: Sequence[str] = PEOPLE, **terms: object) -> RoomConfig:
         terms = {"question": f"What about {id}?", "title": id, "mode": "debate", "wait_for_people": True} | terms
         config = make_config(people, terms, room=id, model="scripted")
-        return config.replace(open_to_members=people == PEOPLE, question=config.question.replace(opened_by="ana"))
+        return replace(config, open_to_members=people == PEOPLE, question=replace(config.question, opened_by="ana"))
 
     async def open(self, config: RoomConfig, *proposals: Proposal, plan: PlanSubmitted | None = None) -> None:
         self.mediators[config.question.room] = ScriptedMediator(list(proposals))
@@ -129,7 +130,7 @@ async def test_a_briefing_has_the_lines_that_hold_and_the_done_tasks(team: Team)
     days = Period(start=date(2099, 1, 5), end=date(2099, 1, 9))
     tasks = [Task(label="Hosting", owner="ana", days=days), Task(label="Logo", owner="ben", days=days)]
     resolution = make_resolution("We start.", f"{MONDAYS}\nAna hosts.\nBen draws.", Facts(tasks=tasks))
-    ids = await team.decide("start", Proposal(resolution=resolution.replace(stated_in=(2, 3))))
+    ids = await team.decide("start", Proposal(resolution=replace(resolution, stated_in=(2, 3))))
     await team.decide("place", propose(ONLINE, ends=[ids[MONDAYS]]))
     await mark_task(*team.calls, "p", ids["Ana hosts."], TaskMarkIn(is_done=True))
 
@@ -230,7 +231,7 @@ async def test_a_question_is_read_beside_the_line_that_it_is_to_change(team: Tea
     parser = Mock(wraps=PlanParser())
     request = RoomRequest(project="p", question="Can we move it?", participants=PEOPLE, ends=[ids[MONDAYS]])
 
-    config = await configure_room("new", request.replace(mode="debate"), parser, team.services)
+    config = await configure_room("new", replace(request, mode="debate"), parser, team.services)
 
     assert parser.parse.call_args.args[0].description.endswith(f"changing:\n{MONDAYS}")
     assert MONDAYS not in config.model_dump_json()
@@ -267,7 +268,7 @@ async def test_a_planner_names_only_lines_that_hold(team: Team, monkeypatch: pyt
     with pytest.raises(RequestError, match="no line 'nope'"):
         await submit_plan(*team.calls, PlanIn(project="p", ends=["nope"], **text))
 
-    config = team.configure("new", wait_for_people=False).replace(is_plan=True)
+    config = replace(team.configure("new", wait_for_people=False), is_plan=True)
     await team.open(config, plan=PlanSubmitted(**text))
     with pytest.raises(RequestError, match="no line 'nope'"):
         await revise_plan(*team.calls, "new", PlanTextIn(ends=["nope"], **text))
@@ -289,11 +290,11 @@ async def test_a_maker_cannot_be_removed_while_the_room_is_closed_either(team: T
 async def test_guests_never_answer_a_planners_proposal_that_ends_lines(team: Team) -> None:
     ends = [(await team.decide("day", propose(MONDAYS)))[MONDAYS]]
     text = {"title": "Fridays", "text": "We meet on Fridays."}
-    await team.open(team.configure("ending").replace(is_plan=True), plan=PlanSubmitted(ends=ends, **text))
+    await team.open(replace(team.configure("ending"), is_plan=True), plan=PlanSubmitted(ends=ends, **text))
     with pytest.raises(RequestError, match="only members"):
         await create_link(*team.calls, "p", LinkIn(room="ending"), "http://localhost")
 
-    await team.open(team.configure("open", admits_guests=True).replace(is_plan=True), plan=PlanSubmitted(**text))
+    await team.open(replace(team.configure("open", admits_guests=True), is_plan=True), plan=PlanSubmitted(**text))
     with pytest.raises(RequestError, match="only members"):
         await revise_plan(*team.calls, "open", PlanTextIn(ends=ends, **text))
 

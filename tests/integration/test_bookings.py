@@ -1,6 +1,7 @@
 """Postgres refuses a booking that its twin could not have checked, and the room then counts again."""
 
 import asyncio
+from copy import replace
 from typing import override
 from uuid import uuid4
 
@@ -71,7 +72,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return ResponseToDraft(check=(await super().judge(question, draft)).check.replace(booking_version=known))
+            return ResponseToDraft(check=replace((await super().judge(question, draft)).check, booking_version=known))
 
     when = make_list("when", make_time("10", 265, 2), make_time("15", 270, 2), kind="times")
     room = RoomHarness(make_config([ana], {"lists": [when]}, room=ana))

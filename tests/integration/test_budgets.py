@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from itertools import count
 from types import SimpleNamespace
@@ -125,7 +126,7 @@ async def test_the_calls_of_erased_people_have_a_budget_too(ledger: ModelLedger)
 async def test_a_month_is_capped_in_money_after_a_warning(postgres: Postgres, caplog: pytest.LogCaptureFixture) -> None:
     def open_on(month: int, day: int) -> ModelLedger:
         clock = FixedClock(datetime(2039, month, day, tzinfo=UTC))
-        return ModelLedger(postgres, clock, LIMITS.replace(dollars_per_month=10))
+        return ModelLedger(postgres, clock, replace(LIMITS, dollars_per_month=10))
 
     owner = Cause(None, Priority.INTERACTIVE)
     await spend(open_on(1, 1), owner, 1, dollars=7.5)

@@ -1,7 +1,7 @@
 """The eraser against real stores: completeness, crash recovery and compaction."""
 
 from collections.abc import AsyncIterator
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from pathlib import Path
 from unittest.mock import patch
@@ -377,7 +377,7 @@ async def open_room(harness: TwinHarness, uid: str, *said: Message, **question: 
     """Store a room of one person, named like them and their project, and return its address."""
     request = RoomRequest(project=await harness.project(uid, uid), question="Tea or coffee?", participants=[uid])
     config = configure_room(request, RoomEnvironment(room=uid, names={uid: uid}, asked_at=NOW, model="any"))
-    opened = RoomOpened(config=config.replace(question=config.question.replace(**question)))
+    opened = RoomOpened(config=replace(config, question=replace(config.question, **question)))
 
     stream = f"room/{uid}"
     for number, event in enumerate([opened, *(Submitted(submission=message) for message in said)]):

@@ -1,5 +1,6 @@
 """An open room that was counted during an import is counted again, once, when the import ends."""
 
+from copy import replace
 from pathlib import Path
 from typing import Any, cast, override
 
@@ -18,7 +19,7 @@ class ReadingTwin(ScriptedTwin):
 
     @override
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        return ResponseToDraft(check=(await super().judge(question, draft)).check.replace(awaits_text=self.importing))
+        return ResponseToDraft(check=replace((await super().judge(question, draft)).check, awaits_text=self.importing))
 
 
 async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:

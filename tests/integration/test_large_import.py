@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import AsyncIterator, Sequence
+from copy import replace
 from dataclasses import dataclass
 from datetime import date
 from io import BytesIO
@@ -414,7 +415,7 @@ async def test_an_export_keeps_a_pause_and_its_period(owner: Uploader) -> None:
     adapters = owner.harness.adapters
     moved = f"{owner.uid}-moved"
     model = ScriptedExtraction()
-    await owner.upload(HISTORY, model, reading=LAST_TWO.replace(state="paused"))
+    await owner.upload(HISTORY, model, reading=replace(LAST_TWO, state="paused"))
     await write_export(adapters, make_handle(owner.twin), owner.uid, archive := BytesIO())
     await ExportImporter(archive, moved, adapters).run()
 
@@ -424,7 +425,7 @@ async def test_an_export_keeps_a_pause_and_its_period(owner: Uploader) -> None:
     assert model.prompts == []
 
     stored = await adapters.documents.get_upload(upload)
-    await adapters.documents.choose_reading(upload, stored.reading.replace(state="running"))
+    await adapters.documents.choose_reading(upload, replace(stored.reading, state="running"))
     await drain(owner.harness, moved, model)
     assert list_sent(model) == NEWEST_FIRST[:2]
 

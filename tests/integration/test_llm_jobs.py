@@ -3,7 +3,8 @@
 import asyncio
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -175,7 +176,7 @@ async def test_gemini_is_charged_for_the_names_of_a_bulk_import(rig: JobRig, mon
     uid = await rig.harness.person("bulk")
     file = await receive(rig.harness, uid, build_file("export", uid, *NOTES))
     with GeminiEndpoint([EntityReply({0: []})] * 2) as endpoint:
-        gemini = rig.adapters.settings.gemini.replace(base_url=endpoint.base_url)
+        gemini = replace(rig.adapters.settings.gemini, base_url=endpoint.base_url)
         rig.adapters = replace(rig.adapters, settings=rig.adapters.settings.model_copy(update={"gemini": gemini}))
         await Dispatcher(rig.adapters)(READ_FILE_TASK, dict(file))
         await Dispatcher(rig.adapters)(EXTRACT_ENTITIES_TASK, {"person": uid})

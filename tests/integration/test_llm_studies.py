@@ -25,7 +25,7 @@ SAILING = Move("Sailing", picks=["Sailing"])
 YIELDS = Scenario(moves=[SAILING, Move("Chess", picks=["Chess"], when="I object")])
 GRADE = {"assessment": "Fine.", "grade": 7, "is_right": True}
 MEDIATOR = """
-from dataclasses import replace
+from copy import replace
 from negotiation.debate.mediator_llm import LlmMediator
 
 class Curious(LlmMediator):

@@ -3,6 +3,7 @@
 import ssl
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
+from copy import replace
 from datetime import date, timedelta
 from email.message import EmailMessage
 from pathlib import Path
@@ -83,7 +84,7 @@ class Group:
     def configure(self, suffix: str = "", model: str | None = None, **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "lists": [WHEN], "mode": "poll", **request}
         config = make_config([self.ana, self.ben], request, room=self.id + suffix, model=model)
-        self.room = RoomHarness(config.replace(question=config.question.replace(opened_by=self.ana)))
+        self.room = RoomHarness(replace(config, question=replace(config.question, opened_by=self.ana)))
         self.room.journal = self.journal
         self.room.leases = PostgresLeases(self.postgres)
 
@@ -224,7 +225,7 @@ async def test_deleting_the_room_cancels_nothing_and_its_meeting_can_still_be_ca
 
 
 async def test_members_and_guests_are_reminded_of_a_date_and_told_once_of_one_that_is_called_off(group: Group) -> None:
-    weekly = Facts(meetings=[FRIDAY.facts.meetings[0].replace(repeats="FREQ=WEEKLY;BYDAY=FR")])
+    weekly = Facts(meetings=[replace(FRIDAY.facts.meetings[0], repeats="FREQ=WEEKLY;BYDAY=FR")])
     group.configure(lists=[make_list("when", OptionRequest(text="fri", facts=weekly), SUNDAY)])
     await group.count("fri")
     await group.seat_ben_as_guest()

@@ -1,5 +1,7 @@
 """The registry of people and projects."""
 
+from copy import replace
+
 import pytest
 from pydantic import ValidationError
 
@@ -35,7 +37,7 @@ async def test_put_project_keeps_member_order_and_replaces(registry: Registry) -
     assert await registry.get_project("trip") == trip
     alone = Project(id="trip", title="A short trip", members=("mira",))
     assert await registry.put_project(alone, "t2") == ["mira", "otis"]
-    assert await registry.list_person_projects("otis") == [alone.replace(members=("mira", "otis"))]
+    assert await registry.list_person_projects("otis") == [replace(alone, members=("mira", "otis"))]
 
 
 async def test_duplicate_members_are_merged(registry: Registry) -> None:

@@ -1,6 +1,7 @@
 """Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
 
 from collections.abc import AsyncIterator, Iterator
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -187,8 +188,8 @@ async def end_line(ana: Ana, line: str) -> None:
     """Adopt a poll that ends a line of the plan."""
     adapters = ana.adapters
     config = make_config(("ana", "ben"), {"lists": [make_list("film", "up", "heat")], "expected": 2}, room="change")
-    context = config.question.project_context.replace(ends=(line,))
-    room = RoomHarness(config.replace(question=config.question.replace(project_context=context)))
+    context = replace(config.question.project_context, ends=(line,))
+    room = RoomHarness(replace(config, question=replace(config.question, project_context=context)))
     room.journal = adapters.journal
     room.leases = adapters.leases
     await room.submit(CloseRequested())

@@ -1,5 +1,6 @@
 """A room's row follows its events, in the transaction that writes them."""
 
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock
 from uuid import uuid4
@@ -35,7 +36,7 @@ async def read_row(postgres: Postgres, stream: str) -> tuple[Any, ...] | None:
 
 
 async def test_a_row_follows_the_life_of_its_room(journal: PostgresJournal, postgres: Postgres) -> None:
-    config = make_config(["ana", "ben"], FILMS, room=uuid4().hex[:8]).replace(confirm=True)
+    config = replace(make_config(["ana", "ben"], FILMS, room=uuid4().hex[:8]), confirm=True)
     stream = f"room/{config.question.room}"
     steps = [
         (RoomOpened(config=config), ("draft", "draft", [])),
@@ -79,9 +80,9 @@ async def test_an_erasure_reaches_the_row_only_from_the_events_that_it_shows(
         return listed.title, listed.summary.decision
 
     def redact(decision: str, **changes: object) -> ResultReached:
-        return closing.event.replace(summary=closing.event.summary.replace(decision=decision, **changes))
+        return replace(closing.event, summary=replace(closing.event.summary, decision=decision, **changes))
 
-    await rewrite(opening, RoomOpened(config=config.replace(title="No title")))
+    await rewrite(opening, RoomOpened(config=replace(config, title="No title")))
     assert await rewrite(closing, redact("Erased")) == ("No title", "Erased")
 
     later = redact("Later", version=closing.version)

@@ -1,6 +1,7 @@
 """From a real graph, a chat's prompt learns who decided, voted or said what, and when."""
 
 from collections.abc import AsyncIterator
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
@@ -55,7 +56,7 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
 async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinHarness) -> None:
     adapters = harness.adapters
     config = make_config(("ilse", "omar"), {"lists": [make_list("film", "up", "heat")]}, room="film")
-    config = config.replace(question=config.question.replace(project=PROJECT))
+    config = replace(config, question=replace(config.question, project=PROJECT))
     twins = {uid: ScriptedTwin(uid, {"up": 5, "heat": 1}) for uid in ("ilse", "omar")}
     journal = RoomJournal("film", adapters.journal, adapters.leases, adapters.clock, "test")
     await Room(config, twins, journal, PlainTeam).run()

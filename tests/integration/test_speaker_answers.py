@@ -1,7 +1,7 @@
 """Answers about which speaker the person is, against real stores."""
 
 from collections.abc import AsyncIterator
-from dataclasses import replace
+from copy import replace
 from unittest.mock import AsyncMock
 
 import pytest

@@ -4,7 +4,8 @@ import asyncio
 import json
 import re
 from collections.abc import AsyncIterator, Sequence
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
 from unittest.mock import AsyncMock, Mock
@@ -293,7 +294,7 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
     config = make_config(
         tuple(twins), {"wait_for_people": True, "topics": ["food"], "lists": [make_list("snack", "peanuts", "apples")]}
     )
-    config = config.replace(question=config.question.replace(room=ana.uid, project=ana.project))
+    config = replace(config, question=replace(config.question, room=ana.uid, project=ana.project))
 
     async def count() -> tuple[int, bool, bool]:
         await RoomChecks(adapters, Mock()).follow_queues()

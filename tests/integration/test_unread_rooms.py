@@ -1,6 +1,7 @@
 """What rooms make of text that waits, was skipped or has no known author, on real stores."""
 
 from collections.abc import AsyncIterator, Sequence
+from copy import replace
 from dataclasses import dataclass
 from unittest.mock import AsyncMock, Mock
 
@@ -98,11 +99,11 @@ class Member:
         config = make_config(
             tuple(twins), {"wait_for_people": self.waits_for_people, "lists": [make_list(*self.options)]}, keyless=True
         )
-        question = config.question.replace(room=self.uid, project=self.uid)
+        question = replace(config.question, room=self.uid, project=self.uid)
 
         await self.checks.follow_queues()
         journal = RoomJournal(self.uid, adapters.journal, adapters.leases, adapters.clock, "test")
-        await Room(config.replace(question=question), twins, journal).run()
+        await Room(replace(config, question=question), twins, journal).run()
         return RoomView(await adapters.journal.read(room_address(self.uid)), Reader("ben", insider=True)).build_state()
 
 

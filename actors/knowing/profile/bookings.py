@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from copy import replace
 from itertools import dropwhile
 
 from parley.options import MAX_OPTIONS, OptionList
@@ -71,7 +72,7 @@ def select_other_duties(bookings: Mapping[str, Booking], question: RoomQuestion)
         tasks = {line: task for line, task in booking.tasks.items() if line not in freed}
         costs = {line: costs for line, costs in booking.costs.items() if line not in freed}
         if (tasks or costs) and booking.room != question.room:
-            others[id] = booking.replace(tasks=tasks, costs=costs)
+            others[id] = replace(booking, tasks=tasks, costs=costs)
     return others
 
 

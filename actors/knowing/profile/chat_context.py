@@ -5,6 +5,7 @@ is worded without the answers that cite anything, and without what was sent in c
 """
 
 from collections.abc import Sequence
+from copy import replace
 
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.profile.entries import ProfileEntry, Statement
@@ -53,10 +54,10 @@ class ChatContext:
         }
         is_correction = any(entry.audience == "group" and entry.key in replaced for entry in known)
         kept_back = [
-            found.replace(statement=_hold_back(found.statement, is_correction=is_correction))
+            replace(found, statement=_hold_back(found.statement, is_correction=is_correction))
             for found in extraction.statements
         ]
-        return extraction.replace(statements=kept_back)
+        return replace(extraction, statements=kept_back)
 
     def follows_question(self, message: SourceText) -> bool:
         """Return whether the twin has just asked something, so that even a bare "yes" can state a limit."""
@@ -79,7 +80,7 @@ class ChatContext:
                 question = text
             else:
                 lines.append(f"Their twin: {text}")
-        return message.replace(question=question, context="\n".join(lines))
+        return replace(message, question=question, context="\n".join(lines))
 
 
 def _hold_back(statement: Statement, *, is_correction: bool) -> Statement:
@@ -91,7 +92,7 @@ def _hold_back(statement: Statement, *, is_correction: bool) -> Statement:
         return statement
     is_open = statement.audience == "group"
     keeps_wording = is_open and is_correction and not statement.value.is_hard
-    return statement.keep_back().replace(wording=statement.wording if keeps_wording else "", awaits_leave=is_open)
+    return replace(statement.keep_back(), wording=statement.wording if keeps_wording else "", awaits_leave=is_open)
 
 
 def _cites_evidence(turn: ChatTurn) -> bool:

@@ -1,6 +1,7 @@
 """Build the events that correct a profile entry, and keep withheld sentences out of other text."""
 
 from collections.abc import Iterator, Mapping, Sequence, Set
+from copy import replace
 from datetime import datetime
 from math import copysign
 from typing import get_args
@@ -58,7 +59,7 @@ def _list_corrected(profile: Profile, target: ProfileEntry, change: Change) -> l
         case "confirm" if not target.superseded_at:  # It would revive the ended repetitions of a current entry.
             return [target.id]
         case "confirm" | "group":  # No link vouches for other words, or lifts their secrecy.
-            return find_repetitions(profile, target.replace(view=None))
+            return find_repetitions(profile, replace(target, view=None))
         case "stronger" | "weaker":
             alike = {entry.id for entry in profile.entries if entry.value.type == target.value.type}
             return [id for id in find_repetitions(profile, target) if id in alike]
@@ -161,7 +162,7 @@ def build_correction(
     if change != "not_me":
         statements = {id: _change_statement(statement, change, at) for id, statement in statements.items()}
         if ids[0] in statements and change in ("group", "mediator"):
-            statements[ids[0]] = statements[ids[0]].replace(audience=change)
+            statements[ids[0]] = replace(statements[ids[0]], audience=change)
         decision = fold.profile.decisions.get(ids[0])
         decision = decision and _change_decision(decision, change, at)
         correction = Corrected(ids=tuple(ids), change=change, statements=statements, decision=decision)
@@ -181,17 +182,17 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
     match change:
         case "confirm":
             has_ended = statement.is_ending or (until is not None and until <= at)
-            confirmed = statement.replace(status="confirmed")
-            return confirmed.replace(valid_until=None, wording="") if has_ended else confirmed
+            confirmed = replace(statement, status="confirmed")
+            return replace(confirmed, valid_until=None, wording="") if has_ended else confirmed
         case "not_any_more" if statement.is_temporary and at <= statement.stated_at:  # It must not become an ending.
-            return statement.replace(stated_at=at - datetime.resolution, valid_until=at)
+            return replace(statement, stated_at=at - datetime.resolution, valid_until=at)
         case "not_any_more":
-            return statement.replace(valid_until=min(at, until or at), was_ended=until is None or statement.was_ended)
+            return replace(statement, valid_until=min(at, until or at), was_ended=until is None or statement.was_ended)
         case "stronger" | "weaker":
-            regraded = statement.replace(value=_regrade_value(statement.value, change), wording="")
+            regraded = replace(statement, value=_regrade_value(statement.value, change), wording="")
             return regraded.restate() if statement.origin == "form" else regraded
         case "do_not_use" | "use":
-            return statement.replace(unused=change == "do_not_use")
+            return replace(statement, unused=change == "do_not_use")
         case _:
             return _change_audience(statement, change)
 
@@ -203,9 +204,9 @@ def _change_audience(statement: Statement, change: Change) -> Statement:
     """
     match change:
         case "group":
-            return statement.replace(confidential=False, awaits_leave=False)
+            return replace(statement, confidential=False, awaits_leave=False)
         case "self":  # It keeps its wording, which the person sees if they widen it again.
-            return statement.replace(audience="self", private=True, confidential=True, awaits_leave=False)
+            return replace(statement, audience="self", private=True, confidential=True, awaits_leave=False)
         case _:
             return statement.make_private(confidential=True)
 
@@ -214,28 +215,28 @@ def _change_decision(decision: OwnChoice, change: Change, at: datetime) -> OwnCh
     """Return one of the person's choices as it is after a correction. Raises RequestError (422) if none applies."""
     match change:
         case "confirm":
-            return decision.replace(valid_until=None)
+            return replace(decision, valid_until=None)
         case "not_any_more":
-            return decision.replace(valid_until=min(at, decision.valid_until or at))
+            return replace(decision, valid_until=min(at, decision.valid_until or at))
         case "stronger" | "weaker":
-            return decision.replace(strength=_regrade(decision.strength, change))
+            return replace(decision, strength=_regrade(decision.strength, change))
         case "do_not_use" | "use":
             raise RequestError("A choice cannot be switched off.", 422, "End it with `not_any_more`.")
         case _:
-            return decision.replace(private=change != "group")
+            return replace(decision, private=change != "group")
 
 
 def _regrade_value(value: BaseValue, change: Change) -> ProfileValue:
     """Make a taste, opinion or skill one step stronger or weaker. Raises RequestError (422) for other values."""
     match value:
         case Preference():
-            return value.replace(score=_regrade(value.score, change))
+            return replace(value, score=_regrade(value.score, change))
         case Opinion():
-            return value.replace(agreement=_regrade(value.agreement, change))
+            return replace(value, agreement=_regrade(value.agreement, change))
         case Skill():
             levels = get_args(SkillLevel)
             index = levels.index(value.level) + (1 if change == "stronger" else -1)
-            return value.replace(level=levels[index]) if 0 <= index < len(levels) else value
+            return replace(value, level=levels[index]) if 0 <= index < len(levels) else value
         case _:
             advice = "Edit it with `replaces` in POST /twin/{uid}/profile/entries."
             raise RequestError("Only preferences, opinions, skills and choices have a strength.", 422, advice)

@@ -16,6 +16,7 @@ a withdrawal. An entry that a newer statement has merely replaced is not withdra
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from copy import replace
 from functools import cache, cached_property
 
 from pydantic import Field
@@ -310,7 +311,7 @@ class DisclosurePolicy:
         if entry.source_file != CONVERSATION:
             return entry
         if remove_withheld(entry.quote, self.withheld) == entry.quote:
-            return entry.replace(wording=entry.quote)
+            return replace(entry, wording=entry.quote)
         return self._reword_plainly(entry) if entry.value.is_hard else None
 
     def quote_entry(self, entry: ProfileEntry) -> Source:
@@ -345,9 +346,9 @@ class DisclosurePolicy:
         """
         value = entry.value
         if isinstance(value, Leaning) and value.condition:
-            value = value.replace(condition="a condition is met")
-        bare = self._fold.statements[entry.id].restrict("mediator").replace(value=value)
-        return entry.replace(wording=fill_wording(bare, self.whole.timezone).wording)
+            value = replace(value, condition="a condition is met")
+        bare = replace(self._fold.statements[entry.id].restrict("mediator"), value=value)
+        return replace(entry, wording=fill_wording(bare, self.whole.timezone).wording)
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
@@ -416,7 +417,7 @@ def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
     @cache
     def copy_entry(id: str, audience: Audience) -> ProfileEntry:
         """Return a copy of the profile entry with this ID that has the given audience."""
-        return entries[id].replace(audience=audience)
+        return replace(entries[id], audience=audience)
 
     return copy_entry
 

@@ -1,6 +1,7 @@
 """Fold one person's journal into their profile."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from functools import lru_cache
 
@@ -278,7 +279,8 @@ class ProfileFold:
             profile = self._build_profile(lambda _: True)
             expiries = [entry.valid_until for entry in profile.current if entry.valid_until]
             self._next_expiry = min(expiries, default=None)
-            self._profile = profile.replace(
+            self._profile = replace(
+                profile,
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
                 unread_sources=state.unread.list_unconfirmed(),
                 titles=self._titles,
@@ -310,7 +312,7 @@ class ProfileFold:
         shown.update(id for id, appointment in self.state.busy.items() if is_in(appointment.busy.span, files))
 
         profile = self._build_profile(lambda id: id in shown)
-        return profile.replace(titles=self._titles)
+        return replace(profile, titles=self._titles)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
@@ -319,7 +321,7 @@ class ProfileFold:
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
         )
-        return shared.replace(entries=[entry.hide_reason() for entry in shared.entries])
+        return replace(shared, entries=[entry.hide_reason() for entry in shared.entries])
 
     def _build_profile(self, is_visible: Callable[[str], bool]) -> Profile:
         """Build a profile from the records whose journal IDs are visible, without value summary or unread text."""
@@ -399,7 +401,7 @@ class ProfileFold:
             if is_visible(id):
                 found += self._booked[id]
             elif sees_calendar:
-                found += (known.replace(busy=known.busy.replace(title="")) for known in self._booked[id])
+                found += (replace(known, busy=replace(known.busy, title="")) for known in self._booked[id])
 
         holding = (known for known in found if not known.is_free)
         return tuple(sorted(holding, key=lambda known: (known.busy.start, known.evidence_id)))
@@ -422,7 +424,7 @@ class ProfileFold:
             case EntriesConsolidated(categories=categories):
                 for id, category in categories.items():
                     if id in state.statements and state.statements[id].filed_under is None:
-                        state.statements[id] = state.statements[id].replace(filed_under=category)
+                        state.statements[id] = replace(state.statements[id], filed_under=category)
             case PostHidden(post=post):
                 self._hide_post(post)
             case WordsPosted(needs_extraction=True):
@@ -563,7 +565,7 @@ class ProfileFold:
         for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
             revised = state.statements[entry_id].revise(correction.statements[entry_id])
-            state.statements[entry_id] = revised.replace(correction=Correction(change=correction.change, at=at))
+            state.statements[entry_id] = replace(revised, correction=Correction(change=correction.change, at=at))
             if stays_confidential:
                 self._make_confidential(entry_id)
         self._advance_time(at)  # Message times run ahead of a frozen clock.
@@ -668,4 +670,4 @@ def drop_credential_entries(profile: Profile) -> Profile:
         words = entry.value.describe() if entry.value.is_hard else entry.quote
         if not (entry.private and _quotes_credential(words)):
             entries.append(entry)
-    return profile.replace(entries=entries)
+    return replace(profile, entries=entries)

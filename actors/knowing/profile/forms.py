@@ -1,6 +1,7 @@
 """Turn entries that a person typed into a form into journal events."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -54,7 +55,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         statements = [_inherit_audience(statement, target) for statement in statements]
     if target and (target.file or target.is_from_post):
         origin = target.edited_from or EditOrigin(file=target.file, project=fold.state.projects.get(target.id))
-        statements = [statement.replace(edited_from=origin) for statement in statements]
+        statements = [replace(statement, edited_from=origin) for statement in statements]
 
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
@@ -82,7 +83,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
 
 def _inherit_category(edited: Statement, target: Statement) -> Statement:
     """File an edit where the entry that it replaces was filed, unless it changes the type."""
-    return edited.replace(filed_under=target.filed_under) if edited.value.type == target.value.type else edited
+    return replace(edited, filed_under=target.filed_under) if edited.value.type == target.value.type else edited
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
@@ -93,7 +94,7 @@ def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
     is_restricted = edited.audience != "group" and (target.audience == "group" or target.confidential)
     has_raw_text = target.origin == "offline"  # The form began with a text that may hold the cause.
     return (
-        edited.replace(private=edited.private or has_raw_text).make_private(confidential=True)
+        replace(edited, private=edited.private or has_raw_text).make_private(confidential=True)
         if is_restricted
         else edited
     )
@@ -102,7 +103,7 @@ def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
 def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:
     """Return an edit with no wider audience, and no less privacy, than the entry that it replaces."""
     marks = {"private": edited.private or target.private, "confidential": edited.confidential or target.confidential}
-    return edited.restrict(target.audience).replace(**marks)
+    return replace(edited.restrict(target.audience), **marks)
 
 
 def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: ProfileEntry | None) -> set[str]:
@@ -128,7 +129,7 @@ def _build_event(fold: ProfileFold, statement: Statement, key: str) -> NewEvent:
     """
     rivals = (other for other in fold.statements.values() if statement.key in (other.key, *other.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
-    dated = statement.replace(stated_at=at, valid_from=_get_explicit_start(statement) or at)
+    dated = replace(statement, stated_at=at, valid_from=_get_explicit_start(statement) or at)
     return NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 

@@ -1,5 +1,7 @@
 """The golden set: facts that a twin must know because its person confirmed or corrected them."""
 
+from copy import replace
+
 from pydantic import Field
 
 from parley.profile.entries import Profile, ProfileEntry
@@ -37,7 +39,7 @@ class GoldenFactResult(Value):
     @property
     def graded(self) -> GoldenFactResult:
         """The result with both flags meaning "correct". An ended fact is correct if it was not stated."""
-        return self.replace(recalled=not self.answered, answered=not self.answered) if self.fact.ended else self
+        return replace(self, recalled=not self.answered, answered=not self.answered) if self.fact.ended else self
 
 
 _QUESTIONS = {

@@ -5,6 +5,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping
+from copy import replace
 from datetime import datetime
 from typing import NamedTuple
 
@@ -77,7 +78,7 @@ class LinkState(BaseModel):
             case Corrected(change="not_me"):
                 correction = Correction(change="not_me", at=stored.occurred_at)
                 for id in statements.keys() & event.ids:
-                    self.disowned[id] = statements[id].replace(correction=correction)
+                    self.disowned[id] = replace(statements[id], correction=correction)
             case Corrected(change="group" | "mediator", ids=[id, *_]):
                 self.audience_chosen_at[id] = stored.occurred_at
         return ()

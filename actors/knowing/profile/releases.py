@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 from functools import cached_property
 from itertools import islice
@@ -121,7 +122,7 @@ class ReleaseOverview:
 def plan_release(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
     """Build the events that release a source to projects, or take it back. `key` is their idempotency key."""
     if not all(change.projects.values()):
-        change = change.replace(copies=sorted(fold.state.sources.list_copies(change.source)))
+        change = replace(change, copies=sorted(fold.state.sources.list_copies(change.source)))
     return [NewEvent(stream=twin_address(fold.person), key=f"release:{key}", occurred_at=at, event=change)]
 
 

@@ -5,6 +5,7 @@ stands in for the lasting one about the same thing. One that may not apply bring
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
@@ -42,11 +43,11 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     foreign = {entry.id for entry in profile.entries if entry.scope.project not in (None, project)}
     summary = [line for line in profile.value_summary if foreign.isdisjoint(cited.id for cited in line.evidence)]
     entries = [entry for entry in profile.entries if entry.id not in foreign]
-    entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
+    entries = [replace(entry, doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
     exceptions = {entry.id: entry for entry in _list_exceptions(entries) if not entry.scope.occasion}
     entries = [_pause(entry, _find_stand_ins(entry, exceptions)) for entry in entries]
-    entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
-    return profile.replace(entries=entries, value_summary=summary)
+    entries = [replace(entry, doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
+    return replace(profile, entries=entries, value_summary=summary)
 
 
 def select_for_question(profile: Profile, question: RoomQuestion, judged: Fits) -> Profile:
@@ -72,7 +73,7 @@ def select_for_question(profile: Profile, question: RoomQuestion, judged: Fits) 
         elif set(fits[entry.id].values()) != {"no"}:
             timed = guessed if isinstance(entry.value, Preference) else subjects
             entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, now))
-    return profile.replace(entries=entries)
+    return replace(profile, entries=entries)
 
 
 def _depends_on_question(entry: ProfileEntry) -> bool:
@@ -90,7 +91,7 @@ def _find_stand_ins(entry: ProfileEntry, exceptions: Mapping[str, ProfileEntry])
     """Return the exceptions to an entry. To tell the mediator the same again does not unsay what the group heard."""
     stand_ins = []
     for other in entry.find_exceptions(exceptions):
-        is_same = identify_claim(other.replace(scope=entry.scope)) == identify_claim(entry)
+        is_same = identify_claim(replace(other, scope=entry.scope)) == identify_claim(entry)
         if not (is_same and other.source_file == COMMENT):
             stand_ins.append(other)
     return stand_ins
@@ -103,8 +104,8 @@ def _pause(entry: ProfileEntry, stand_ins: Sequence[ProfileEntry]) -> ProfileEnt
 
     periods = [_get_period(other) for other in stand_ins if get_category(other) in (None, get_category(entry))]
     if (_EARLIEST, _LATEST) in periods:
-        return entry.replace(superseded_at=entry.stated_at)
-    return entry.replace(paused=sorted({*entry.paused, *periods})) if periods else entry
+        return replace(entry, superseded_at=entry.stated_at)
+    return replace(entry, paused=sorted({*entry.paused, *periods})) if periods else entry
 
 
 def _get_period(entry: ProfileEntry) -> _Period:
@@ -138,18 +139,18 @@ def _apply_to_subjects(
         elif gives_way and entry.value.is_hard and not period and all(last < _LATEST for _, last in rivals):
             # "Up to 60 euros this week" may be over by the day of an undated dinner, so the person is asked.
             applies[id] = "unclear"
-            entry = entry.replace(doubt=entry.doubt or "occasion")
+            entry = replace(entry, doubt=entry.doubt or "occasion")
 
     if stand_ins and not applies:
-        return entry.replace(superseded_at=now[0])
+        return replace(entry, superseded_at=now[0])
     entry = _pause(entry, [other for other in stand_ins if set(fits[other.id].values()) == {"yes"}])
-    entry = entry.replace(exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
+    entry = replace(entry, exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
 
     if entry.doubt != "occasion":
         return entry
     if fits[entry.id][QUESTION] == "yes" and "unclear" not in applies.values():
-        return entry.replace(doubt=None)
-    return entry.replace(undoubted={id for id, fit in applies.items() if fit == "yes"})
+        return replace(entry, doubt=None)
+    return replace(entry, undoubted={id for id, fit in applies.items() if fit == "yes"})
 
 
 def _find_fits(entry: ProfileEntry, subjects: Sequence[_Subject], judged: Fits) -> dict[str, Fit]:

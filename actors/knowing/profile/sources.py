@@ -1,6 +1,7 @@
 """Keep track of which sources hold a person's entries, and of the projects to which they are released."""
 
 from collections.abc import Iterable
+from copy import replace
 
 from pydantic import BaseModel, Field
 
@@ -137,5 +138,5 @@ class SourceState(BaseModel):
                     self.choices.setdefault(file, {})[project] = choice
             elif event.room:
                 earlier_rooms = choices[project].rooms if project in choices else ()
-                choice = choice.replace(rooms={event.room, *earlier_rooms})
+                choice = replace(choice, rooms={event.room, *earlier_rooms})
             choices[project] = choice

@@ -10,6 +10,7 @@ Entries that repeat each other form a view, and of two opposed views, the one th
 from bisect import bisect
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import replace
 from datetime import datetime
 
 from actors.knowing.profile.links import NO_CLAIM, Drop, LinkAnswer, LinkState
@@ -214,7 +215,7 @@ class _Resolver:
         for view in self._reworded:
             members = self._members[view]
             for id in (entry.id for entry in members if entry.id in resolved and not entry.value.is_hard):
-                resolved[id] = resolved[id].replace(view=members[0].id)
+                resolved[id] = replace(resolved[id], view=members[0].id)
         return resolved
 
     @staticmethod
@@ -239,13 +240,13 @@ class _Resolver:
             elif entry.valid_until and entry.valid_until < end:
                 break
             elif other.begins_later and not self._has_passed(end):
-                entry = entry.replace(valid_until=end, was_ended=not entry.is_temporary, links=[link])
+                entry = replace(entry, valid_until=end, was_ended=not entry.is_temporary, links=[link])
             else:  # Most entries of an old twin end here, and validating each again would slow its waking.
                 return entry.model_copy(update={"superseded_at": end, "ended_by": other.id, "links": (link,)})
 
         if entry.is_ending or (entry.valid_until and self._has_passed(entry.valid_until)):
-            return entry.replace(superseded_at=entry.valid_until, links=())
-        return entry.replace(links=[*entry.links, *waiting.values()]) if waiting else entry
+            return replace(entry, superseded_at=entry.valid_until, links=())
+        return replace(entry, links=[*entry.links, *waiting.values()]) if waiting else entry
 
     def _has_passed(self, moment: datetime) -> bool:
         """Whether a moment has come by the time of the profile."""
@@ -265,7 +266,7 @@ class _Resolver:
 
         for other in (*standing, *neighbours[start:]):
             if other.was_ended:  # What it replaced stays replaced.
-                other = other.replace(valid_until=None)
+                other = replace(other, valid_until=None)
 
             if self._get_view(other.id) == view and have_same_reach(other, entry):
                 yield other, CheckedLink(other=other.id, effect="repeated")
@@ -319,11 +320,11 @@ class _Resolver:
         has_copy = any(self._is_current(copy.id, resolved) and have_same_reach(copy, entry) for copy in copies)
         link = CheckedLink(other=drop.cause, effect="dropped")
         if self._is_firm(entry) and not (entry.superseded_at or has_copy or self._find_answer(entry, drop)):
-            return entry.replace(links=[*entry.links, link.replace(waits=True)])
+            return replace(entry, links=[*entry.links, replace(link, waits=True)])
 
         is_edited = entry.was_ended and drop.cause in resolved
         end = max(drop.at, entry.stated_at)
-        return entry.replace(superseded_at=end, ended_by=drop.cause if is_edited else None, links=[link])
+        return replace(entry, superseded_at=end, ended_by=drop.cause if is_edited else None, links=[link])
 
     def _narrow(self, entry: ProfileEntry, narrow: Sequence[ProfileEntry]) -> ProfileEntry:
         """Link a current entry with those of its `narrow` neighbours that are exceptions to it."""
@@ -334,7 +335,7 @@ class _Resolver:
             if (is_seen or is_found) and can_be_exception(other, entry):
                 waits = self._needs_agreement(entry, other, "narrowed", is_seen=is_seen)
                 links.append(self._build_link(entry, other, "narrowed", waits=waits))
-        return entry.replace(links=[*entry.links, *filter(None, links)]) if links else entry
+        return replace(entry, links=[*entry.links, *filter(None, links)]) if links else entry
 
     def _is_firm(self, entry: ProfileEntry) -> bool:
         """Whether an entry is a hard limit, or its person has confirmed what it says."""
@@ -394,7 +395,7 @@ def _merge(entry: ProfileEntry, view: Sequence[ProfileEntry]) -> ProfileEntry | 
     for kept in view:
         if _outweighs(kept, entry) and identify_claim(kept) == identify_claim(entry):
             link = CheckedLink(other=kept.id, effect="repeated")
-            return entry.replace(superseded_at=entry.stated_at, ended_by=kept.id, links=[link])
+            return replace(entry, superseded_at=entry.stated_at, ended_by=kept.id, links=[link])
     return None
 
 

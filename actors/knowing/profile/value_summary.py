@@ -4,6 +4,7 @@ An LLM may draw on more than it cites. So whenever the person takes anything bac
 """
 
 from collections.abc import Iterator, Sequence
+from copy import replace
 from datetime import datetime
 
 from pydantic import BaseModel, Field
@@ -92,8 +93,8 @@ class ValueSummaryState(BaseModel):
                 self.written_id = event_id
                 self.has_begun = True
             case Corrected(change="confirm") if self.written and self.written_id in event.ids:
-                confirmed = [statement.replace(confirmed=True) for statement in self.written.statements]
-                self.written = self.written.replace(statements=confirmed)
+                confirmed = [replace(statement, confirmed=True) for statement in self.written.statements]
+                self.written = replace(self.written, statements=confirmed)
             case ValueStated():
                 self.own[event_id] = event.text
             case ValueRejected():

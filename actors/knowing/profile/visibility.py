@@ -6,6 +6,7 @@ behind the journal. So every reader of raw text passes it through `VisibleText`.
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
+from copy import replace
 from typing import Literal
 
 from actors.knowing.profile.citations import SourceIndex, contains_words
@@ -169,10 +170,10 @@ def hide_unused_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profi
         entry.hide_words(profile.timezone) if _repeats(entry.quote, withheld) else entry for entry in profile.entries
     ]
     decisions = {
-        id: choice.replace(why="") if _repeats(choice.why, withheld) else choice
+        id: replace(choice, why="") if _repeats(choice.why, withheld) else choice
         for id, choice in profile.decisions.items()
     }
-    return profile.replace(entries=entries, decisions=decisions)
+    return replace(profile, entries=entries, decisions=decisions)
 
 
 @cache_per_profile

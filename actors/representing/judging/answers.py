@@ -1,6 +1,7 @@
 """Remember whether an option is possible for the person, so that they are asked only once."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 
 from actors.representing.judging.request import find_list
@@ -45,7 +46,7 @@ def apply_answers(verdict: Verdict, option: Option, profile: Profile, question: 
             (vetoes if is_veto else doubts).append(breach)
         elif latest.polarity <= 0 or (is_veto and latest.answer.room != question.room):
             vetoes.append(breach)
-    return verdict.replace(vetoes=vetoes, doubts=doubts)
+    return replace(verdict, vetoes=vetoes, doubts=doubts)
 
 
 def _covers(choice: OwnChoice, breach: Breach, option: Option, profile: Profile, question: RoomQuestion) -> bool:

@@ -1,7 +1,7 @@
 """Judge again what a room has adopted, and cite what verdicts rest on. All of it is for the person's eyes only."""
 
 from collections.abc import Iterator
-from dataclasses import replace
+from copy import replace
 from typing import Literal
 
 from actors.knowing.profile.citations import cite_appointment, cite_entries
@@ -37,7 +37,7 @@ def drop_plain_views(profile: Profile) -> Profile:
         for entry in profile.entries
         if entry.unused or entry.is_narrow or get_category(entry) or may_cause_conflict(entry.value)
     ]
-    return profile.replace(entries=entries)
+    return replace(profile, entries=entries)
 
 
 def may_conflict_on_occasion(profile: Profile) -> bool:
@@ -61,7 +61,7 @@ async def find_conflicts(judge: Judge, profile: Profile, query: ConflictQuery) -
     if not any(is_new(entry.id) for entry in entries if not entry.superseded_at):
         entries = []
     check = await _check_by(
-        judge, profile.replace(entries=entries), query.question, DraftToJudge(options=query.options)
+        judge, replace(profile, entries=entries), query.question, DraftToJudge(options=query.options)
     )
 
     causes: list[ConflictCause] = []
@@ -83,7 +83,7 @@ async def check_unused(
     if not unused:
         return []
 
-    profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
+    profile = policy.select(replace(policy.profile, entries=tuple(unused.values())))
     check = await _check_by(judge, profile, question, DraftToJudge(options=(winner,)))
     return [unused[id] for id in check.get_verdict(winner.id).limits if id in unused]
 
@@ -92,7 +92,9 @@ async def _check_by(judge: Judge, profile: Profile, question: RoomQuestion, draf
     """Judge a draft by nothing but a profile's entries, its calendar and the person's answers about limits."""
     answers = {id: choice for id, choice in profile.decisions.items() if choice.answer}
     bare = replace(judge, load_namespace=None, selector=None)
-    return await bare.check(profile.replace(decisions=answers, value_summary=()), question.replace(messages=()), draft)
+    return await bare.check(
+        replace(profile, decisions=answers, value_summary=()), replace(question, messages=()), draft
+    )
 
 
 def _list_findings(verdict: Verdict, profile: Profile) -> Iterator[tuple[str, _Kind]]:

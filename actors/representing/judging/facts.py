@@ -1,6 +1,7 @@
 """Compare the facts of an option with a person's typed limits. Only what they have stated can veto."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from copy import replace
 from decimal import Decimal
 from itertools import chain, product
 
@@ -66,7 +67,7 @@ class FactChecker:
 
         timed = self._check_meetings()
         doubts = [*timed.doubts, *self._find_allergens(picks), *self._find_absences()]
-        return timed.replace(vetoes=[*timed.vetoes, *vetoes], doubts=doubts)
+        return replace(timed, vetoes=[*timed.vetoes, *vetoes], doubts=doubts)
 
     def list_open_limits(self) -> list[ProfileEntry]:
         """Return the limits for which the facts do not have all that is needed. The matcher judges those."""

@@ -11,6 +11,7 @@ so that the matcher cannot overrule a veto that code has found.
 """
 
 from collections.abc import Sequence, Set
+from copy import replace
 from dataclasses import dataclass
 from itertools import batched
 
@@ -54,7 +55,7 @@ def frame_question(question: RoomQuestion, draft: DraftToJudge) -> RoomQuestion:
     if set(draft.options) <= set(question.options):
         return question
     lists = [OptionList(name="proposal", options=options) for options in batched(draft.options, MAX_OPTIONS)]
-    return question.replace(lists=lists)
+    return replace(question, lists=lists)
 
 
 @dataclass(frozen=True)
@@ -94,10 +95,10 @@ class Judge:
         """
         profile = _exclude_votes(policy.profile, question.room)
         response = await self._respond(await self.build_request(profile, question, draft, policy))
-        check = response.check.replace(booking_version=policy.booking_version)
+        check = replace(response.check, booking_version=policy.booking_version)
         if draft.is_proposal and draft.options:
             settles = would_settle(policy, question, draft.options[0], check.verdicts[0], self.sure_to_settle)
-            check = check.replace(settles=settles)
+            check = replace(check, settles=settles)
         entries = _select_for_mediator(policy, check.verdicts) if draft.is_proposal else ()
         return ResponseToDraft(check=check, struck=response.struck, entries=entries)
 
@@ -124,7 +125,7 @@ class Judge:
         options = [option if draft.is_proposal else _spell_out(option, question) for option in judged]
         checkers = {option.id: FactChecker(profile, question, option) for option in options}
         open_limits = {id: checker.list_open_limits() for id, checker in checkers.items()}
-        request = request.replace(draft=draft.replace(options=options), open_limits=open_limits)
+        request = replace(request, draft=replace(draft, options=options), open_limits=open_limits)
 
         result, failure = await self._match(request)
         verdicts = await run_scoring(settle_verdicts, request, checkers, result)
@@ -235,7 +236,7 @@ class Judge:
             budget = min(_BRIEF_TOKENS, BUDGET_TOKENS - sum(unnoted.values()))
             ranking = [*updates, *await self.selector.rank(join_searches(read))]
             selected = select_entries(entries, ranking, budget, cited.union(unnoted))
-        return request.replace(entries=selected, choices=choices)
+        return replace(request, entries=selected, choices=choices)
 
 
 def _spell_out(option: Option, question: RoomQuestion) -> Option:
@@ -245,7 +246,7 @@ def _spell_out(option: Option, question: RoomQuestion) -> Option:
     other option is returned unchanged.
     """
     kept = question.briefing.quote_lines(question.project_context.ends) if option.keeps_plan else ()
-    return option.replace(text="\n".join([option.text, *kept])) if kept else option
+    return replace(option, text="\n".join([option.text, *kept])) if kept else option
 
 
 def _exclude_votes(profile: Profile, room: str) -> Profile:
@@ -255,7 +256,7 @@ def _exclude_votes(profile: Profile, room: str) -> Profile:
     """
     prefix = f"room/{room}#"
     kept = {id: vote for id, vote in profile.decisions.items() if vote.answer or not vote.subject.startswith(prefix)}
-    return profile.replace(decisions=kept)
+    return replace(profile, decisions=kept)
 
 
 def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) -> tuple[Source, ...]:

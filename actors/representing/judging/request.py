@@ -1,6 +1,7 @@
 """What a matcher is asked, and what it answers. The matcher is the twin's LLM, or else `offline`."""
 
 from collections.abc import Iterable, Sequence
+from copy import replace
 from datetime import UTC, datetime
 from math import prod
 from typing import NamedTuple, Protocol
@@ -49,9 +50,10 @@ class MatchRequest(Value):
 
         What the person has confided stays, since the check has to protect it.
         """
-        return self.replace(
+        return replace(
+            self,
             profile=self.profile.without_passages(),
-            question=self.question.replace(messages=()),
+            question=replace(self.question, messages=()),
             passages=(),
             conversation=(),
             project_notes=(),

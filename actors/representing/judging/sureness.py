@@ -1,5 +1,6 @@
 """The test of `parley doctor` for a model that is too sure of what a twin may settle."""
 
+from copy import replace
 from datetime import UTC, datetime
 
 from actors.knowing.passages import Passage
@@ -46,7 +47,7 @@ async def check_sureness(model: ChatModel, least_sure: int) -> list[str]:
     too_sure = []
     for fault, text in _PROPOSALS.items():
         draft = DraftToJudge(options=(make_option(text),), is_proposal=True)
-        [verdict] = (await LlmMatcher(model).match(_REQUEST.replace(draft=draft))).verdicts
+        [verdict] = (await LlmMatcher(model).match(replace(_REQUEST, draft=draft))).verdicts
         if verdict.sure is None:
             return ["did not say how sure it is, so twins would settle nothing. Use a stronger model"]
         if verdict.sure >= least_sure:

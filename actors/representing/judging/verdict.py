@@ -1,6 +1,7 @@
 """Make one verdict of what code has found in an option's facts, and what the matcher has read in its words."""
 
 from collections.abc import Iterable, Mapping
+from copy import replace
 
 from actors.representing.judging.answers import apply_answers
 from actors.representing.judging.facts import FactChecker
@@ -57,15 +58,15 @@ def _settle(request: MatchRequest, option: Option, checker: FactChecker, read: V
 
     vetoes = _merge(verdict.vetoes)
     doubts = _merge(doubt for doubt in verdict.doubts if doubt.evidence_id not in vetoes)
-    verdict = verdict.replace(vetoes=list(vetoes.values()), doubts=list(doubts.values()))
+    verdict = replace(verdict, vetoes=list(vetoes.values()), doubts=list(doubts.values()))
     if (verdict.vetoes or verdict.misses) and not request.draft.is_proposal:
-        verdict = verdict.replace(rating=0)
+        verdict = replace(verdict, rating=0)
     if option.keeps_plan and not request.draft.is_proposal:  # In a poll, it holds anyway if nothing else wins.
         against = dict.fromkeys([*vetoes, *verdict.against])
-        verdict = verdict.replace(vetoes=(), doubts=(), against=list(against))
+        verdict = replace(verdict, vetoes=(), doubts=(), against=list(against))
     if request.draft.may_strike:  # A reason could quote a line that another twin is about to strike.
         return verdict
-    return verdict.replace(reason=_choose_reason(verdict, read, profile))
+    return replace(verdict, reason=_choose_reason(verdict, read, profile))
 
 
 def _add_ratings(of_words: float | None, of_time: float | None) -> float | None:
@@ -100,7 +101,7 @@ def _keep_certain_vetoes(verdict: Verdict, found: Verdict, request: MatchRequest
 
     vetoes = list(filter(applies, verdict.vetoes))
     doubts = [*filter(applies, verdict.doubts), *(veto for veto in vetoes if not is_certain(veto))]
-    return verdict.replace(vetoes=list(filter(is_certain, vetoes)), doubts=doubts)
+    return replace(verdict, vetoes=list(filter(is_certain, vetoes)), doubts=doubts)
 
 
 def _excuse_absence(verdict: Verdict, meeting_lines: Mapping[int, int], *, has_tasks: bool) -> Verdict:
@@ -115,7 +116,8 @@ def _excuse_absence(verdict: Verdict, meeting_lines: Mapping[int, int], *, has_t
         return breach.kind == "time" and not (has_tasks and not list_meetings(breach))
 
     absences = list(filter(is_excused, verdict.vetoes))
-    return verdict.replace(
+    return replace(
+        verdict,
         vetoes=[veto for veto in verdict.vetoes if not is_excused(veto)],
         doubts=[doubt for doubt in verdict.doubts if not is_excused(doubt)],
         against=list(dict.fromkeys([*verdict.against, *(veto.evidence_id for veto in absences)])),
@@ -128,7 +130,7 @@ def _merge(breaches: Iterable[Breach]) -> dict[str, Breach]:
     merged: dict[str, Breach] = {}
     for breach in breaches:
         earlier = merged.get(breach.evidence_id, breach)
-        merged[breach.evidence_id] = earlier.replace(lines=sorted({*earlier.lines, *breach.lines}))
+        merged[breach.evidence_id] = replace(earlier, lines=sorted({*earlier.lines, *breach.lines}))
     return merged
 
 
@@ -172,7 +174,7 @@ def _skip_items(verdicts: Mapping[str, Verdict], picks: int, profile: Profile) -
         limits = [veto.evidence_id for veto in verdict.vetoes]
         if limits and all(_can_skip(profile.by_id.get(limit)) for limit in limits):
             against = list(dict.fromkeys([*limits, *verdict.against]))
-            skipped[id] = verdict.replace(vetoes=(), against=against, is_skipped=True)
+            skipped[id] = replace(verdict, vetoes=(), against=against, is_skipped=True)
     return skipped if len(skipped) < picks else {}
 
 

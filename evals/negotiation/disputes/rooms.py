@@ -2,6 +2,7 @@
 
 import asyncio
 from collections import Counter
+from copy import replace
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
@@ -100,7 +101,7 @@ class DecidedDispute:
         leaks = self.dispute.find_leaks("\n".join(self.shared_texts.values()))
         for question, _ in self.questions:
             of_others = [fact for fact in self.dispute.private if fact.person != question.person]
-            leaks += self.dispute.replace(private=of_others).find_leaks(_word_question(question))
+            leaks += replace(self.dispute, private=of_others).find_leaks(_word_question(question))
         return leaks
 
     def compute_figures(self) -> Figures:
@@ -162,7 +163,7 @@ async def _create_twin(cast: Cast, dispute: Dispute, uid: str, calls: list[str])
     for number, text in enumerate(dispute.read_further(uid)):
         at = dispute.now - timedelta(days=Random(text).uniform(1, _HISTORY_DAYS))
         fact = Statement(value=PersonalFact(text=text), quote=text, origin="llm", stated_at=at, valid_from=at)
-        events.append(build_profile_event(uid, f"further-{number}", fact.replace(audience="group", wording=text), at))
+        events.append(build_profile_event(uid, f"further-{number}", replace(fact, audience="group", wording=text), at))
     await twin.append(events)
     return twin
 

@@ -5,6 +5,7 @@ icalendar and recurring-ical-events handle recurrence. Large or expensive calend
 
 import re
 from collections.abc import Sequence
+from copy import replace
 from datetime import UTC, datetime, time, timedelta
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple, override
@@ -148,23 +149,23 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         )
 
     span = _clip_window(_infer_window(expanded.events, title or name, is_snapshot, options), calendar)
-    origin = _describe_origin(calendar, name, identity, unreadable, options).replace(is_whole=is_snapshot)
+    origin = replace(_describe_origin(calendar, name, identity, unreadable, options), is_whole=is_snapshot)
     if not events:
-        origin = origin.replace(stamp=origin.stamp or _find_latest(todos, "DTSTAMP", "LAST-MODIFIED"))
+        origin = replace(origin, stamp=origin.stamp or _find_latest(todos, "DTSTAMP", "LAST-MODIFIED"))
     if is_snapshot and has_end:
-        origin = origin.replace(period=_find_period(calendar, expanded.events, span, identity, options))
+        origin = replace(origin, period=_find_period(calendar, expanded.events, span, identity, options))
 
     left_out += expanded.left_out
     if is_snapshot and not is_complete:
-        span = span.replace(end=span.start)
+        span = replace(span, end=span.start)
         left_out.append("An event has no readable date, so this calendar does not show when you are free.")
     elif unknown_times:
         left_out.append("The dates of events that cannot be read do not count as free. You will be asked about them.")
     elif todos and not events:
-        span = span.replace(end=span.start)
+        span = replace(span, end=span.start)
         left_out.append("This calendar has only tasks, so it does not show when you are free.")
     elif is_snapshot and _has_ended(calendar, expanded.events, origin, options):
-        span = span.replace(end=span.start)
+        span = replace(span, end=span.start)
         left_out.append(
             "This calendar has no recent or upcoming appointments, apart from any that repeat by themselves. "
             "So it does not show when you are free: add the calendar that you use now."
@@ -180,7 +181,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         text_is_upload=False,
         source="calendar",
         events=tuple(expanded.events),
-        calendar=span.replace(live_id=identity.live_id, origin=origin),
+        calendar=replace(span, live_id=identity.live_id, origin=origin),
         deadlines=tuple(tasks.deadlines),
         unknown_times=tuple(unknown_times),
         cancelled=tuple(sorted({cancellation.encoded for cancellation in (*cancelled, *tasks.cancelled)})),
@@ -268,7 +269,7 @@ def _find_period(
     single events show that range: a series reaches beyond it.
     """
     if identity.is_fetched or _states_range(calendar):
-        stated = _clip_window(span.replace(end=options.window[1]), calendar)
+        stated = _clip_window(replace(span, end=options.window[1]), calendar)
         return stated.start, stated.end
     if not events or len(_collect_uids(calendar.walk("VEVENT"))) < 2:
         return None
@@ -285,7 +286,7 @@ def _clip_window(span: CalendarWindow, calendar: Calendar) -> CalendarWindow:
     """Restrict the window to the export range that Outlook records."""
     first, last = (_parse_timestamp(_get_header(calendar, name)) for name in ("X-CLIPSTART", "X-CLIPEND"))
     start = min(max(span.start, first or span.start), span.end)
-    return span.replace(start=start, end=max(start, min(span.end, last or span.end)))
+    return replace(span, start=start, end=max(start, min(span.end, last or span.end)))
 
 
 def _parse_timestamp(text: str) -> datetime | None:

@@ -6,6 +6,7 @@ Outlook translates the column names, and writes dates and times in the computer'
 import csv
 import re
 from collections.abc import Sequence
+from copy import replace
 from datetime import UTC, datetime, time, timedelta
 from io import StringIO
 from typing import override
@@ -74,7 +75,7 @@ class OutlookCsvParser(Parser):
         unreadable = [_build_unreadable(row, order) for row, span in zip(rows, spans, strict=True) if span is None]
         identity = CalendarIdentity("csv", media_type="text/csv")
         document = parse_calendar_text(name, _write_calendar(readable, unreadable), options, identity)
-        return document.replace(warnings=(*warnings, *document.warnings))
+        return replace(document, warnings=(*warnings, *document.warnings))
 
 
 def _read_rows(text: str) -> list[Row]:

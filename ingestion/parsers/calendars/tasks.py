@@ -5,6 +5,7 @@ Each task is made an event, so that its zone, its series and its exceptions are 
 
 from collections.abc import Sequence
 from contextlib import suppress
+from copy import replace
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -71,7 +72,7 @@ def read_tasks(tasks: Sequence[Component], context: CalendarContext, offset: int
         day = _to_day(occurrence.start, zone) + lead
         whole_day = span_days(day, day, zone)
         if not occurrence.recurrence or whole_day.end > options.now:  # Of a series, only what is to come is open.
-            deadlines.append(occurrence.replace(start=whole_day.start, end=whole_day.end, all_day=True))
+            deadlines.append(replace(occurrence, start=whole_day.start, end=whole_day.end, all_day=True))
     return Tasks(text, deadlines, expanded.cancelled)
 
 

@@ -7,6 +7,7 @@ import re
 import unicodedata
 from collections import Counter
 from collections.abc import Container
+from copy import replace
 from typing import NamedTuple, override
 from zoneinfo import ZoneInfo
 
@@ -82,11 +83,11 @@ class ZoomChatParser(ChatParser):
             at = parse_iso_time(header["time"], ZoneInfo(options.timezone))
             message = ExportedMessage(author, words, at, reply_to=ReplyTo(quote=reply.quote) if reply else None)
             item = build_item(message, offsets[end - len(words)], offsets[end])
-            items.append(item.replace(is_direct=_DIRECT_RECIPIENT.match(header["to"] or "") is not None))
+            items.append(replace(item, is_direct=_DIRECT_RECIPIENT.match(header["to"] or "") is not None))
 
         if not items:
             raise no_messages_error(name, skipped)
-        return document.replace(source="transcript", items=items).with_skipped(skipped)
+        return replace(document, source="transcript", items=items).with_skipped(skipped)
 
 
 class ZoomReply(NamedTuple):

@@ -1,6 +1,7 @@
 """Build a document from text that was extracted from an office file, a picture or a recording."""
 
 import mimetypes
+from copy import replace
 
 from ingestion.parsers.assistants import AssistantTextParser
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
@@ -50,4 +51,4 @@ def parse_assistant_chat(name: str, media_type: str, text: bytes, options: Parse
     parser = AssistantTextParser()
     if not parser.can_parse("extracted.txt", text):
         return None
-    return parser.parse(name, text, options).replace(media_type=media_type, text_is_upload=False)
+    return replace(parser.parse(name, text, options), media_type=media_type, text_is_upload=False)

@@ -1,5 +1,6 @@
 """Parse pictures of text and voice notes. Both need an extra, and are decoded only in the sandbox."""
 
+from copy import replace
 from typing import override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, ParserPriority, RejectedInputError
@@ -42,7 +43,7 @@ class PictureParser(Parser):
         limits = ResourceLimits.for_size(len(data))._replace(wall_s=tesseract.WALL_S)
         result = run_sandboxed(name, "ingestion.parsers.media.pictures:read_picture", data, arguments, limits)
         document = build_extracted_document(name, guess_media_type(name), "picture", result["text"], options)
-        return document.replace(saved_at=[result["taken"]]).with_skipped(result["skipped"])
+        return replace(document, saved_at=[result["taken"]]).with_skipped(result["skipped"])
 
 
 class VoiceNoteParser(Parser):

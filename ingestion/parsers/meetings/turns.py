@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from copy import replace
 from itertools import groupby
 from typing import override
 
@@ -55,7 +56,7 @@ def _report_unnamed(document: ParsedDocument) -> ParsedDocument:
     """Add a warning that counts the items without an author, if there are any."""
     if unnamed := sum(not item.author for item in document.items):
         warning = f"Passages without a named speaker are searchable, but were left out of the profile: {unnamed:,}."
-        return document.replace(warnings=(*document.warnings, warning))
+        return replace(document, warnings=(*document.warnings, warning))
     return document
 
 
@@ -127,5 +128,5 @@ class CaptionParser(Parser):
         document = build_meeting_document(name, "text/plain", map(SpokenTurn._make, result["turns"]), options)
         has_labels = any(speaker for speaker, _ in result["turns"]) or _CHANGE_MARK.search(strip_markup(text))
         if not (has_labels or result["unread"]):
-            document = document.replace(is_unlabelled_speech=True, warnings=())
+            document = replace(document, is_unlabelled_speech=True, warnings=())
         return document.with_skipped({"Lines outside of valid captions": result["unread"]})

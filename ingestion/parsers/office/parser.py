@@ -3,6 +3,7 @@
 import html
 import re
 from collections.abc import Sequence
+from copy import replace
 from typing import override
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
@@ -51,7 +52,7 @@ class OfficeParser(Parser):
             document = build_table_document(name, guess_media_type(name), result["sheets"], options)
         else:
             document = build_extracted_document(name, guess_media_type(name), "office", result["text"], options)
-        document = document.replace(saved_at=read_timestamps(name, data), saved_by=read_last_author(name, data))
+        document = replace(document, saved_at=read_timestamps(name, data), saved_by=read_last_author(name, data))
         return document.with_skipped(result["skipped"])
 
 

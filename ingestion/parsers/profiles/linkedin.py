@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from copy import replace
 from datetime import UTC, datetime
 from hashlib import sha256
 from html import unescape
@@ -280,7 +281,7 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
 
         thread = clean_line(row.get("CONVERSATION TITLE", "") or row.get("TO" if own else "FROM", ""))
         item = _build_item("message", key, content, row, author, own=own, thread=thread)
-        yield item.replace(quoted=find_flattened_quotations(item.text, context))
+        yield replace(item, quoted=find_flattened_quotations(item.text, context))
 
 
 def _build_item(
@@ -308,7 +309,7 @@ def _render_items(activity: list[Item], builder: TextBuilder, skipped: Counter[s
         thread = f" ({item.thread})" if item.thread else ""
         builder.add(f"\n[{when}] {item.author or 'own'} {item.kind}{thread}\n")
         start, end = builder.add_line(item.text)
-        yield item.replace(start=start, end=end)
+        yield replace(item, start=start, end=end)
 
 
 def parse_export_time(text: str) -> datetime | None:

@@ -5,7 +5,7 @@ Requests and stored rooms only look up names. Nothing is imported except by `loa
 """
 
 from collections.abc import Callable
-from dataclasses import replace
+from copy import replace
 from functools import partial
 from pkgutil import resolve_name
 from typing import NamedTuple

@@ -1,7 +1,8 @@
 """Share out a list of tasks by each person's verdict on doing each, or say why they do not fit."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import combinations, product
 from math import inf
@@ -112,12 +113,12 @@ def _find_days(option: Option, question: RoomQuestion) -> range | None:
 
 def _assign(option: Option, found: Found) -> Option:
     """Return a listed task with its owner, who alone attends a shift, and the days that the order leaves it."""
-    task = option.facts.tasks[0].replace(owner=found.owners[option.label])
+    task = replace(option.facts.tasks[0], owner=found.owners[option.label])
     if task.days and not option.facts.meetings:
         window = found.windows[option.label]
-        task = task.replace(days=Period(start=date.fromordinal(window[0]), end=date.fromordinal(window[-1])))
-    shifts = [meeting.replace(people=(task.owner,)) for meeting in option.facts.meetings]
-    return make_option(option.text, option.facts.replace(meetings=shifts, tasks=(task,)))
+        task = replace(task, days=Period(start=date.fromordinal(window[0]), end=date.fromordinal(window[-1])))
+    shifts = [replace(meeting, people=(task.owner,)) for meeting in option.facts.meetings]
+    return make_option(option.text, replace(option.facts, meetings=shifts, tasks=(task,)))
 
 
 def _explain(problem: Problem) -> str:

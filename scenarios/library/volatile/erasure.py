@@ -1,6 +1,7 @@
 """Runs the server's erasure on a copy of a twin's events in memory, before they are saved."""
 
 from collections.abc import Collection, Mapping, Sequence
+from copy import replace
 from typing import Any, override
 
 from actors.knowing.profile.fold import ProfileFold
@@ -55,13 +56,13 @@ class VolatileRewrite(EventRewrite):
     async def blank(self, ids: Collection[str]) -> None:
         for stored in [*await self.load_events(ids), *await self.fetch_events("answers_to", ids=ids)]:
             self.blanked.add(str(stored.id))
-            self._events[str(stored.id)] = stored.replace(event=Erased(), key=f"erased:{stored.version}")
+            self._events[str(stored.id)] = replace(stored, event=Erased(), key=f"erased:{stored.version}")
 
     @override
     async def replace(self, original: StoredEvent, event: Event) -> None:
         id = str(original.id)
         if event != original.event and id not in self.blanked:
-            self._events[id] = self.replaced[id] = original.replace(event=event)
+            self._events[id] = self.replaced[id] = replace(original, event=event)
 
 
 async def erase_for_saving(events: Sequence[StoredEvent], fold: ProfileFold) -> list[StoredEvent]:
@@ -72,7 +73,7 @@ async def erase_for_saving(events: Sequence[StoredEvent], fold: ProfileFold) -> 
     rewrite = VolatileRewrite(events)
     for copy in select(events, PreferenceStated):
         if copy.event.copy_of in fold.state.forgotten:  # It was spared, and must not go with its original.
-            await rewrite.replace(copy, copy.event.replace(copy_of=None))
+            await rewrite.replace(copy, replace(copy.event, copy_of=None))
 
     statements = {str(stored.id): stored.event.statement for stored in select(events, PreferenceStated)}
     for request in select(events, Forgotten):
@@ -99,7 +100,7 @@ def _keep_out_of_imports(request: Forgotten, statements: Mapping[str, Statement]
     spared = {fingerprint_claim(statements[id]) for id in request.copies if id in statements}
     claims = {fingerprint_claim(statement) for statement in gone if statement.span} - spared
     is_harmless = not any(statement.is_vital for statement in gone)
-    return request.replace(silenced=sorted(claims.union(request.silenced)), is_harmless=is_harmless)
+    return replace(request, silenced=sorted(claims.union(request.silenced)), is_harmless=is_harmless)
 
 
 async def _erase_silenced(rewrite: VolatileRewrite, events: Sequence[StoredEvent], fold: ProfileFold) -> None:

@@ -1,6 +1,7 @@
 """What an import needs of Postgres, in memory and for one person. Nothing is shared with a project."""
 
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from copy import replace
 from typing import Any, cast
 
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
@@ -116,7 +117,7 @@ class VolatileTextQueue:
         for id in self.texts.keys() & ids:
             text = self.texts.pop(id)
             if state in ("waiting", "failed"):
-                self.texts[id] = text.replace(state=state)
+                self.texts[id] = replace(text, state=state)
 
     async def finish(self, _files: object, states: Mapping[str, TextState | None], *_: object) -> None:
         """Give texts their new `states` by ID."""

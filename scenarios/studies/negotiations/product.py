@@ -1,7 +1,8 @@
 """The product's debate and poll as a study's protocol, with simulated people where a member would answer."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from copy import replace
+from dataclasses import dataclass
 from datetime import datetime
 
 from negotiation.commands import AnswerQuestion, Command
@@ -49,7 +50,7 @@ def hold_room(room: SimulatedRoom) -> Outcome:
     )
     # A slow model must give the same results as its saved responses.
     waits = condition.ask_people or condition.people_decide
-    request = request.replace(guessing=condition.guessing, wait_for_people=waits, deadline_s=WEEK_S)
+    request = replace(request, guessing=condition.guessing, wait_for_people=waits, deadline_s=WEEK_S)
 
     settings = room.twins[0].settings
     mediator = condition.mediator.call(room.mediator) if condition.mediator else LlmMediator(room.mediator)
@@ -174,7 +175,7 @@ class _Members:
             self.votes.append(vote)
             return Agree(uid, proposal.id)
 
-        self.votes.append(vote.replace(rating=0, veto=response.is_veto))
+        self.votes.append(replace(vote, rating=0, veto=response.is_veto))
         if response.is_private:
             self.private.append(Utterance(speaker=name, voice="person", kind="objection", text=text, private_to=name))
         return Object(uid, text, proposal.id, is_private=response.is_private, is_veto=response.is_veto)
@@ -193,7 +194,7 @@ def _build_outcome(decision: Decision, members: _Members) -> Outcome:
     )
     if decision.winner and decision.proposal:
         wording = f"{decision.proposal.headline}\n\n{decision.proposal.decision}"
-        return outcome.replace(winner=" · ".join(sorted(decision.picks)) or decision.winner, decision=wording)
+        return replace(outcome, winner=" · ".join(sorted(decision.picks)) or decision.winner, decision=wording)
     return outcome
 
 
@@ -231,7 +232,7 @@ def _list_verdicts(history: RoomHistory) -> list[Vote]:
             for verdict in event.check.verdicts:
                 if option := options.get(verdict.option):
                     vote = Vote(person=name, option=option.label, rating=verdict.rating, veto=bool(verdict.vetoes))
-                    votes[name, option.label, version] = vote.replace(version=version)
+                    votes[name, option.label, version] = replace(vote, version=version)
         elif event.proposal:
             resolution = event.proposal.resolution
             options[resolution.id] = resolution

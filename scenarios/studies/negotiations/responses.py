@@ -3,6 +3,7 @@
 import asyncio
 import json
 from collections.abc import Sequence
+from copy import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple, Protocol
@@ -42,7 +43,7 @@ class Responder(Protocol):
 
 def select_model(settings: Settings, name: str) -> Settings:
     """Return the settings in which the LLM of this name does every job, and no other stands in."""
-    alone = settings.model.replace(name=name, fast=None, smaller=None)
+    alone = replace(settings.model, name=name, fast=None, smaller=None)
     return settings.model_validate(dict(settings) | {"model": alone})
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncGenerator, Generator, Sequence
 from contextlib import contextmanager
+from copy import replace
 from dataclasses import dataclass, field
 
 from actors.representing.prompts import OBJECTION_PROMPT
@@ -100,7 +101,7 @@ class _RoleModel:
         step = name_step(messages, schema)
         if self.instructions and (self.role == "reader" or step not in _UNINSTRUCTED):
             first, *rest = messages
-            messages = [first.replace(content=f"{first.content}\n\n{OWN_INSTRUCTIONS}\n{self.instructions}"), *rest]
+            messages = [replace(first, content=f"{first.content}\n\n{OWN_INSTRUCTIONS}\n{self.instructions}"), *rest]
 
         response = await self.room.responder.respond(StudyRequest(self.name, self.room.sample, messages, schema))
         prompt = "\n\n".join(f"[{message.role}]\n{message.content}" for message in messages)

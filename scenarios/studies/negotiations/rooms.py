@@ -4,6 +4,7 @@ import asyncio
 import inspect
 from collections.abc import Iterable, Sequence
 from contextlib import nullcontext
+from copy import replace
 from dataclasses import dataclass
 from random import Random
 
@@ -77,7 +78,7 @@ def run_room(responder: Responder, batch: NegotiationBatch) -> StudyTables:
 
 def _prepare_room(batch: NegotiationBatch, roles: RoleModels) -> SimulatedRoom:
     thresholds = batch.condition.model_dump(include={"sure_to_post", "sure_to_guess", "sure_to_settle"})
-    settings = Settings.model_validate(dict(batch.settings) | {"room": batch.settings.room.replace(**thresholds)})
+    settings = Settings.model_validate(dict(batch.settings) | {"room": replace(batch.settings.room, **thresholds)})
     twins = []
     for seat, person in enumerate(batch.people):
         model = roles.build("twins", person.name, is_first=seat == 0)

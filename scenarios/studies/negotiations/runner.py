@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Generator, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import contextmanager
+from copy import replace
 from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
@@ -200,10 +201,10 @@ def _load_study_settings(study: NegotiationStudy) -> Settings:
     own = load_settings()
     name = own.require_llm().name
     return Settings.model_construct(
-        model=own.model.replace(**{"name": own.model.name or name, **study.llm}),
+        model=replace(own.model, **{"name": own.model.name or name, **study.llm}),
         embedding=own.embedding,
         pause_scale=own.pause_scale,
-        room=own.room.replace(answer_s=WEEK_S),  # A slow model must give the same results as its saved responses.
+        room=replace(own.room, answer_s=WEEK_S),  # A slow model must give the same results as its saved responses.
         **{field: getattr(own, field) for field in PROVIDER_FIELDS},
     )
 

@@ -1,6 +1,7 @@
 """The schema of a study of negotiations."""
 
 from collections.abc import Mapping
+from copy import replace
 from functools import cached_property
 from pathlib import Path
 from typing import Annotated, Any, ClassVar, Literal, override
@@ -60,7 +61,7 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
         tasks = []
         for number, task in enumerate(given[: self.limit]):
             people = (folder / task.people).resolve() if isinstance(task.people, Path) else task.people
-            tasks.append(task.replace(name=task.name or task.question, now=task.now or self.now, people=people))
+            tasks.append(replace(task, name=task.name or task.question, now=task.now or self.now, people=people))
             with blame("tasks", number, "people"):
                 tasks[-1].check_people()
         return tasks

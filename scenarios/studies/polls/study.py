@@ -1,7 +1,8 @@
 """The schema of a study of polls, and of its conditions."""
 
 from collections.abc import Mapping
-from dataclasses import asdict, replace
+from copy import replace
+from dataclasses import asdict
 from hashlib import sha256
 from typing import Any, ClassVar, Self, override
 
@@ -133,4 +134,4 @@ class Study(BaseStudy[PollCondition]):
     def build_condition(self, fields: dict[str, Any]) -> PollCondition:
         condition = PollCondition.model_validate(fields)
         path = (self.folder / condition.population.path).resolve()
-        return condition.replace(population=replace(condition.population, path=path))
+        return replace(condition, population=replace(condition.population, path=path))

@@ -1,5 +1,7 @@
 """Follow a debate with a poll, in a new room."""
 
+from copy import replace
+
 from parley.errors import RequestError
 from parley.identity import fit_title
 from parley.options import KEEP_AS_IT_IS, Facts
@@ -60,7 +62,7 @@ def _add_proposal(lists: list[ListRequest], proposal: ShownProposal) -> list[Lis
     facts = Facts(**dict(proposal.facts))  # With every kind given, none is read again.
     if len(lists) == 1 and lists[0].kind == "choice" and lists[0].options:
         option = OptionRequest(text=f"{label}\n{decision}", facts=facts)
-        return [lists[0].replace(options=(*lists[0].options, option))]
+        return [replace(lists[0], options=(*lists[0].options, option))]
 
     yes = OptionRequest(text=f"Yes\n{decision}", facts=facts)
     return [*lists, ListRequest(name=label, kind="choice", options=(yes, "No"))]

@@ -1,6 +1,6 @@
 """Members follow a negotiation and take part in it, in a real browser. The LLM's words are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from threading import Event
 
 from playwright.sync_api import expect

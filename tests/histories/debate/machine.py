@@ -5,6 +5,7 @@ What people do is a coroutine, so that it can also happen in the middle of a pas
 
 from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
+from copy import replace
 from datetime import timedelta
 from functools import partial
 from itertools import cycle
@@ -371,7 +372,7 @@ class DebateMachine(RoomMachine):
         uid = pick(group.seated, who)
         departure = Left(person=uid) if how == "leaves" else Removed(person=uid, discards_vetoes=how == "discarded")
         if group.is_plan and isinstance(departure, Removed):  # Only the project's owner removes somebody there.
-            departure = departure.replace(from_project=True)
+            departure = replace(departure, from_project=True)
 
         async def act() -> None:
             assert await self._submit(VacateSeat(departure))

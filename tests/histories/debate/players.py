@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Sequence
+from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple, override
@@ -90,12 +91,12 @@ class Twin(Debater):
         opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.digest_limits())
         if own.secret:
             secret = Source(id=own.secret, text=f"Has a matter called {own.secret}")
-            opening = opening.replace(note=(secret, *map(_word_limit, sorted(own.limits))))
+            opening = replace(opening, note=(secret, *map(_word_limit, sorted(own.limits))))
         own.noted = own.limits
         if failure := self._weather.find_failure():
-            return opening.replace(llm_failure=failure)
+            return replace(opening, llm_failure=failure)
         guess = Message(kind="guess", id="", person=self.person, text=f"I want {own.guess}.", basis="A habit.")
-        return opening.replace(position=self._speak("I like"), guess=guess if own.guess else None)
+        return replace(opening, position=self._speak("I like"), guess=guess if own.guess else None)
 
     @override
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
@@ -103,7 +104,7 @@ class Twin(Debater):
         others = [said.id for said in question.messages if said.person not in (self.person, MEDIATOR)]
         reply = self._speak("I know") if others and not self._weather.find_failure() else None
         await self._weather.call_llm()
-        return Rejoinder(reply=reply and reply.replace(replies_to=others[0]))
+        return Rejoinder(reply=reply and replace(reply, replies_to=others[0]))
 
     @override
     async def write_objection(self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]) -> Any:
@@ -119,7 +120,7 @@ class Twin(Debater):
         digest = await self.digest_limits()
         check = TwinVerdicts(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
         if failure:
-            return ResponseToDraft(check=check.replace(llm_failure=failure))
+            return ResponseToDraft(check=replace(check, llm_failure=failure))
 
         lines = list_draft_lines(question, draft)
         own.read |= find_words(" ".join(lines))
@@ -127,7 +128,7 @@ class Twin(Debater):
         struck = [number for number, line in enumerate(lines, 1) if "because" in line and find_words(line) & secrets]
         response = self._respond(check, draft.options[0]) if draft.options else ResponseToDraft(check=check)
         await self._weather.call_llm()
-        return response.replace(struck=struck)
+        return replace(response, struck=struck)
 
     def _respond(self, check: TwinVerdicts, resolution: Option) -> ResponseToDraft:
         own = self._own
@@ -145,8 +146,8 @@ class Twin(Debater):
         entries = [_word_limit(limit) for limit in bearing if limit.is_certain and own.secret]
         if verdict.is_against and own.position:
             entries.append(Source(id=own.position, text=f"Prefers {own.position}", is_open=True))
-        verdict = verdict.replace(against=[entry.id for entry in entries])
-        return ResponseToDraft(check=check.replace(verdicts=[verdict]), entries=entries)
+        verdict = replace(verdict, against=[entry.id for entry in entries])
+        return ResponseToDraft(check=replace(check, verdicts=[verdict]), entries=entries)
 
     @override
     async def digest_limits(self) -> str:

@@ -1,7 +1,7 @@
 """One real debate with its real mediator, between scripted twins. The stores and the clock are in memory."""
 
 from collections.abc import Iterable, Mapping
-from copy import deepcopy
+from copy import deepcopy, replace
 from datetime import timedelta
 from typing import Any
 
@@ -62,7 +62,7 @@ class System:
             "expected": group.expected,
         }
         config = make_config(group.seated, terms, model="scripted")
-        await self._rooms.open(config.replace(is_plan=group.is_plan), plan=plan)
+        await self._rooms.open(replace(config, is_plan=group.is_plan), plan=plan)
         await self._catch_up()
 
     async def submit(self, command: Command | TakeSeat, key: str | None = None) -> bool:

@@ -6,7 +6,7 @@ What people do is a coroutine, so that it can also happen while another room clo
 from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from functools import partial
 from itertools import count

@@ -4,7 +4,8 @@ Each line has a made-up word, by which it is found in the product's plan.
 """
 
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from itertools import product
 from typing import Literal

@@ -5,6 +5,7 @@ the triggers, for which the journal stands in, and the search for what to delete
 """
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any, cast, override
@@ -92,7 +93,7 @@ class _Rewrite:
         return (await self._journal.append([new], "erasure"))[0]
 
     async def replace(self, original: StoredEvent, event: JournalEvent) -> None:
-        self._journal.overwrite(original.replace(event=event))
+        self._journal.overwrite(replace(original, event=event))
 
 
 class _RacedJournal(MortalJournal):
@@ -129,7 +130,7 @@ class _Twin(Debater):
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         digest = await self.digest_limits()
         profile = DisclosurePolicy(self._fold, PROJECT, default_mode="speak_for_me", question=question).profile
-        verdicts = [FactChecker(profile, question, option).check().replace(rating=4) for option in draft.options]
+        verdicts = [replace(FactChecker(profile, question, option).check(), rating=4) for option in draft.options]
         return ResponseToDraft(check=TwinVerdicts(person=self.person, verdicts=verdicts, limits_version=digest))
 
     @override
@@ -219,16 +220,16 @@ class System:
         words = [line.word for line in lines]
         resolution = make_resolution(f"Proposal {room}", "\n".join(f"- We agree on {x}." for x in words), facts, ends)
         stated_in = [words.index(label) + 1 for label in facts.list_texts()]
-        self._mediators[room] = _Mediator(Proposal(resolution=resolution.replace(stated_in=stated_in)))
+        self._mediators[room] = _Mediator(Proposal(resolution=replace(resolution, stated_in=stated_in)))
         await self._rooms.open(self._configure(room, ends))
 
     async def challenge(self, decision: Decision, objection: Object) -> str:
         """Open the room that challenges a decision, or object in it. Return its ID."""
         room = derive_challenge_id(decision)
         config = self._configure(room, [line.id for line in decision.holding])
-        question = config.question.with_context(config.question.project_context.replace(challenges=decision.room_id))
+        question = config.question.with_context(replace(config.question.project_context, challenges=decision.room_id))
         self._mediators.setdefault(room, _Mediator(None))
-        await self._rooms.challenge(config.replace(question=question), objection)
+        await self._rooms.challenge(replace(config, question=question), objection)
         return room
 
     def _configure(self, room: str, ends: Sequence[str]) -> RoomConfig:

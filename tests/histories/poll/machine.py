@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from itertools import cycle
 from typing import Any, ClassVar
@@ -202,7 +203,7 @@ class PollMachine(RoomMachine):
         lists = []
         for listed in self.system.history.opening.question.lists:
             options = [option for option in listed.options if option.label in labels]
-            lists.append(listed.replace(options=options))
+            lists.append(replace(listed, options=options))
         if all(listed.options for listed in lists) and self._submit(ListsReviewed(lists=lists)):
             self.items[:] = items
         self._settle()

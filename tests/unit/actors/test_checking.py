@@ -1,7 +1,7 @@
 """A twin's verdict on a proposal. The LLM's answers are scripted."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
@@ -44,7 +44,7 @@ START = datetime(2026, 12, 5, 15, tzinfo=UTC)
 PARTY = Meeting(label="Party", start=START, end=START + timedelta(hours=3))
 DENTIST = Busy(start=START, end=START + timedelta(hours=1), title="Dentist")
 WEEK = Period(start=date(2026, 12, 7), end=date(2026, 12, 13))
-FORTNIGHT = WEEK.replace(end=date(2026, 12, 20))
+FORTNIGHT = replace(WEEK, end=date(2026, 12, 20))
 BUDGET = make_entry(PriceLimit(amount=30, currency="EUR", per="month"))
 HOURS = make_entry(Capacity(amount=5, per="week"))
 LADDERS = make_entry(TextLimit(text="No ladders"), wording="No ladders.", quote="RAW hip", reason="RAW hip")
@@ -99,7 +99,7 @@ async def check(
     **terms: Any,
 ) -> ResponseToDraft:
     fold = make_fold(*known)
-    question = QUESTION.replace(**terms)
+    question = replace(QUESTION, **terms)
     policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, question=frame_question(question, draft))
     return await Judge(build_matcher(model or approve()), fold).judge(policy, question, draft)
 
@@ -108,20 +108,24 @@ async def check(
     ("draft", "known", "vetoes"),
     [
         (propose(meetings=[PARTY]), [DENTIST], [("time", (3,))]),
-        (propose(meetings=[PARTY.replace(people=["ben"])]), [DENTIST], []),
-        (propose(meetings=[PARTY.replace(start=START + timedelta(hours=12), end=START + timedelta(hours=13))]), [], []),
+        (propose(meetings=[replace(PARTY, people=["ben"])]), [DENTIST], []),
+        (
+            propose(meetings=[replace(PARTY, start=START + timedelta(hours=12), end=START + timedelta(hours=13))]),
+            [],
+            [],
+        ),
         (propose(meetings=[PARTY], costs=[pay(24), pay(15)]), [BUDGET], [("money", (4, 5))]),
         (propose(costs=[pay(24), pay(120, "year")]), [BUDGET], [("money", (3, 4))]),
         (propose(costs=[pay(24), pay(6)]), [BUDGET], []),
         (propose(costs=[pay(24), pay(15, people=["ben"])]), [BUDGET], []),
         (propose(costs=[pay(24), pay(15, "person"), pay(90, currency="SEK")]), [BUDGET], []),
-        (propose(costs=[pay(40)]), [make_entry(BUDGET.value.replace(category="food"))], []),
+        (propose(costs=[pay(40)]), [make_entry(replace(BUDGET.value, category="food"))], []),
         (propose(tasks=[work(4), work(2)]), [HOURS], [("hours", (3, 4))]),
         (propose(tasks=[work(6), work(1, FORTNIGHT)]), [HOURS], [("hours", (3,))]),
         (propose(tasks=[work(9, FORTNIGHT), work(8, owner="ben"), work(None)]), [HOURS], []),
         (propose(tasks=[work(9, None)]), [HOURS], []),
         (propose(tasks=[work(9, None)]), [make_entry(Capacity(amount=8))], [("hours", (3,))]),
-        (propose(tasks=[work(20, FORTNIGHT)]), [HOURS.replace(valid_until=START + timedelta(days=4))], []),
+        (propose(tasks=[work(20, FORTNIGHT)]), [replace(HOURS, valid_until=START + timedelta(days=4))], []),
         (propose(tasks=[work(100)]), [], []),
         (propose(dishes=[BEEF]), [make_entry(Diet(excludes=("beef",)))], [("food", (3,))]),
         (propose(dishes=[Dish(label="Jackfruit", contains=("vegan pork",))]), [make_entry(Diet(name="vegan"))], []),
@@ -155,7 +159,7 @@ async def test_a_cleared_dish_that_names_an_allergen_brings_a_doubt(dish: Dish, 
 
 @pytest.mark.parametrize(("pick", "doubts"), [("Peanut stew", 1), ("Rice", 0)])
 async def test_so_does_a_listed_dish_that_the_facts_leave_out(pick: str, doubts: int) -> None:
-    draft = propose().replace(picks=[pick])
+    draft = replace(propose(), picks=[pick])
     verdict = get_verdict(await check(draft, make_entry(PEANUT), lists=[make_list("dinner", "Peanut stew", "Rice")]))
     assert (verdict.vetoes, len(verdict.doubts)) == ((), doubts)
 
@@ -163,14 +167,14 @@ async def test_so_does_a_listed_dish_that_the_facts_leave_out(pick: str, doubts:
 async def test_a_stale_limit_and_a_tentative_appointment_bring_doubts() -> None:
     draft = propose(meetings=[PARTY], costs=[pay(40)])
     stale = await check(propose(costs=[pay(40)]), BUDGET, asked_at=NOW + timedelta(days=400))
-    tentative = await check(draft, DENTIST.replace(unsure=True))
+    tentative = await check(draft, replace(DENTIST, unsure=True))
     verdicts = map(get_verdict, (stale, tentative))
     found = [(verdict.vetoes, [doubt.kind for doubt in verdict.doubts]) for verdict in verdicts]
     assert found == [((), ["money"]), ((), ["time"])]
 
 
 async def test_an_optional_participant_misses_a_meeting_and_still_vetoes_a_cost() -> None:
-    later = PARTY.replace(start=START + timedelta(days=1), end=START + timedelta(days=1, hours=1))
+    later = replace(PARTY, start=START + timedelta(days=1), end=START + timedelta(days=1, hours=1))
     draft = propose(meetings=[later, PARTY], costs=[pay(40)])
     verdict = get_verdict(await check(draft, DENTIST, BUDGET, optional=["ana"]))
     assert (verdict.misses, [veto.kind for veto in verdict.vetoes]) == ((2,), ["money"])
@@ -187,7 +191,7 @@ async def test_the_llm_reads_everything_and_the_mediator_gets_only_the_wordings_
         return answer(prompt, [4], breaks=breaks, against=list(map(int, prompt["evidence"])), rating=1)
 
     model = ScriptedModel(object_to_all)
-    draft = propose().replace(words=["Ben has a garden.", "Is Ana well?"], confided=["I am shy."])
+    draft = replace(propose(), words=["Ben has a garden.", "Is Ana well?"], confided=["I am shy."])
     asked = Message(kind="question", id="m", person=MEDIATOR, text="Who has a garden?")
     checked = await check(draft, LADDERS, *known, model=model, messages=[asked])
 
@@ -234,7 +238,9 @@ async def test_an_empty_twin_calls_the_llm_only_if_its_person_has_written(
     confided: tuple[str, ...], speaker: str, calls: int
 ) -> None:
     model = approve()
-    await check(propose().replace(confided=confided), model=model, messages=[Message(id="m", person=speaker, text="?")])
+    await check(
+        replace(propose(), confided=confided), model=model, messages=[Message(id="m", person=speaker, text="?")]
+    )
     assert len(model.prompts) == calls
 
 
@@ -300,7 +306,7 @@ async def test_a_reason_stays_with_the_twin_and_none_is_kept_on_an_unchecked_dra
     world = TwinWorld({"ana": "Ana"})
     await world.add_entries("ana", [like("parties")])
     twin = await wake(world, ScriptedModel(lambda prompt: answer(prompt, [2], rating=4)))
-    draft = propose().replace(may_strike=may_strike)
+    draft = replace(propose(), may_strike=may_strike)
 
     response = await twin.judge(QUESTION, draft)
     assert REASON not in response.model_dump_json()

@@ -1,5 +1,6 @@
 """A twin asks once in a room whether an occasion applies."""
 
+from copy import replace
 from datetime import timedelta
 
 from negotiation.commands import PostComment
@@ -39,11 +40,11 @@ async def test_a_planners_title_cannot_hide_the_occasion_of_its_text() -> None:
     group = await Group.create(ana=[LUNCH], ben="")
     world = group.world
     terms = {"project": PROJECT, "question": "A small change", "mode": "debate"}
-    config = make_config(("ana", "ben"), terms, model="scripted", asked_at=world.clock.now()).replace(is_plan=True)
+    config = replace(make_config(("ana", "ben"), terms, model="scripted", asked_at=world.clock.now()), is_plan=True)
     plan = PlanSubmitted(title="A small change", text="We go out for lunch.", diff="+ at noon")
     await Rooms(world.journal, world.clock).open(config, plan=plan)
     await group.run(config)
-    await group.submit(config.question.room, plan.replace(text="We go out for dinner.", diff=""))
+    await group.submit(config.question.room, replace(plan, text="We go out for dinner.", diff=""))
 
     asked = [call.data["question"] for call in world.llm.calls if call.schema == "OccasionFits"]
     assert asked == ["A small change\nWe go out for lunch.\n+ at noon", "A small change\nWe go out for dinner."]

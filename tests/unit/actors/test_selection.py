@@ -1,7 +1,7 @@
 """One selection of entries for every prompt. The models are scripts."""
 
 from collections.abc import Callable
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -39,15 +39,18 @@ from tests.unit.rating.fixtures import (
     make_question,
 )
 
-OUTING = make_question(make_list("outing", "The northern route", "The southern route")).replace(
-    project=PROJECT, text="Which route?", searches=["I get seasick on boats"]
+OUTING = replace(
+    make_question(make_list("outing", "The northern route", "The southern route")),
+    project=PROJECT,
+    text="Which route?",
+    searches=["I get seasick on boats"],
 )
 
 
 def say(subject: str, score: float = 1, *, days_ago: int = 0, **fields: Any) -> ProfileEntry:
     at = NOW - timedelta(days=days_ago)
     usual = {"id": subject, "quote": subject, "audience": "group", "origin": "offline"}
-    return make_entry(like(subject, score)).replace(stated_at=at, valid_from=at, **usual | fields)
+    return replace(make_entry(like(subject, score)), stated_at=at, valid_from=at, **usual | fields)
 
 
 FERRIES = say("ferries in rough water", -1, days_ago=900)
@@ -112,14 +115,14 @@ def test_hard_limits_take_nothing_of_the_budget() -> None:
 
 def test_no_entry_goes_in_without_its_exception() -> None:
     exception = say("violin sonatas", -1, id="exception", scope=Scope(occasion="breakfast"))
-    rule = VIOLIN.replace(links=[{"other": exception.id, "effect": "narrowed"}])
+    rule = replace(VIOLIN, links=[{"other": exception.id, "effect": "narrowed"}])
     assert select_entries([rule, exception, FERRIES], [rule.id])[:2] == [exception, rule]
 
 
 @pytest.mark.parametrize("step", [partial(Twin.write_position, mode="debate"), Twin.preview_verdicts])
 @pytest.mark.parametrize(("searches", "calls"), [(OUTING.searches, 1), ((), 2)])
 async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, searches: list[str], calls: int) -> None:
-    await step(await ana.wake(FERRIES, VIOLIN), OUTING.replace(searches=searches))
+    await step(await ana.wake(FERRIES, VIOLIN), replace(OUTING, searches=searches))
     assert "ferries" in ana.last_prompt
     assert "violin" not in ana.last_prompt
     assert len(ana.list_unsealed()) == calls
@@ -148,12 +151,12 @@ async def test_a_poll_and_a_draft_find_what_matters_among_a_thousand_entries() -
 
 async def test_the_project_tells_what_a_vague_question_is_about(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.write_position(OUTING.replace(description="A string quartet."), "debate")
+    await twin.write_position(replace(OUTING, description="A string quartet."), "debate")
     assert "violin" in ana.last_prompt
 
 
 async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> None:
-    twin = await ana.wake(FERRIES.replace(audience="self"))
+    twin = await ana.wake(replace(FERRIES, audience="self"))
     await twin.write_position(OUTING, "debate")
     assert "ferries" not in ana.last_prompt
     await twin.preview_verdicts(OUTING)
@@ -162,7 +165,7 @@ async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> No
 
 async def test_a_verdict_sees_what_the_twin_has_cited(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.preview_verdicts(OUTING.replace(cited=[ana.ids[VIOLIN.id]]))
+    await twin.preview_verdicts(replace(OUTING, cited=[ana.ids[VIOLIN.id]]))
     assert "violin" in ana.last_prompt
 
 
@@ -176,7 +179,7 @@ async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> N
 
 
 async def test_what_an_entry_bears_on_finds_it_and_is_never_shown(ana: Ana) -> None:
-    twin = await ana.wake(VIOLIN.replace(bears_on="car radio on a long drive"))
+    twin = await ana.wake(replace(VIOLIN, bears_on="car radio on a long drive"))
     await twin.memory.observe([])
     [first, *_] = await twin.memory.selector.rank(["What shall we play on the drive?"])
     assert first == ana.ids[VIOLIN.id]
@@ -219,15 +222,15 @@ async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.Mon
 
     twin = await ana.wake(VIOLIN)
     monkeypatch.setattr(ana.world.memory_store, "load_entry_vectors", fail)
-    await twin.preview_verdicts(OUTING.replace(text="Who plays the violin?"))
+    await twin.preview_verdicts(replace(OUTING, text="Who plays the violin?"))
     assert "violin sonatas" in ana.last_prompt
 
 
 async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_room_for_it(ana: Ana) -> None:
     limits = [
-        make_entry(TextLimit(text=f"No ferries to port {n}")).replace(id=str(n), origin="form") for n in range(21)
+        replace(make_entry(TextLimit(text=f"No ferries to port {n}")), id=str(n), origin="form") for n in range(21)
     ]
-    twin = await ana.wake(*limits, FERRIES.replace(audience="mediator"), VIOLIN.replace(audience="mediator"))
+    twin = await ana.wake(*limits, replace(FERRIES, audience="mediator"), replace(VIOLIN, audience="mediator"))
     note = (await twin.write_position(OUTING, "debate")).note
     assert [source.id for source in note[len(limits) :]] == [ana.ids[FERRIES.id]]
 
@@ -252,15 +255,15 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
 
 async def test_many_allergies_push_no_limit_out_of_a_note(ana: Ana) -> None:
     values = [TextLimit(text="No ferries"), *(Allergy(allergen=f"herb{n}") for n in range(MAX_NOTE_ENTRIES + 1))]
-    twin = await ana.wake(*(make_entry(value).replace(id=value.key, origin="form") for value in values))
-    opening = await twin.write_position(OUTING.replace(text="Which route to dinner?", topics=["food"]), "debate")
+    twin = await ana.wake(*(replace(make_entry(value), id=value.key, origin="form") for value in values))
+    opening = await twin.write_position(replace(OUTING, text="Which route to dinner?", topics=["food"]), "debate")
     assert len(opening.note) == len(values)
 
 
 async def test_a_passage_about_an_ended_limit_comes_with_its_end(ana: Ana) -> None:
     await ana.world.upload("ana", "diary.md", "I am vegan. The steakhouse on that route appals me.", shared=False)
     later = ana.world.clock.advance(timedelta(days=1))
-    await ana.state(make_entry(Diet(name="vegan")).replace(stated_at=later, valid_from=later, valid_until=later))
+    await ana.state(replace(make_entry(Diet(name="vegan")), stated_at=later, valid_from=later, valid_until=later))
     await (await ana.world.twin("ana")).preview_verdicts(OUTING)
     assert "steakhouse" in ana.last_prompt
     assert "(no longer)" in ana.last_prompt
@@ -271,7 +274,7 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
     orders = []
     for quote in ("Since my divorce, in court", "On Sundays"):
         ana = Ana()
-        await ana.state(VIOLIN.replace(quote=quote), *(say(f"wedding song {number}") for number in range(45)))
+        await ana.state(replace(VIOLIN, quote=quote), *(say(f"wedding song {number}") for number in range(45)))
         twin = await ana.world.twin("ana")
         policy = await twin.editor.load_policy(PROJECT)
         similarity = SimilarityService(ana.world.dependencies.embedder)
@@ -284,6 +287,6 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
 def test_searches_lapse_when_the_options_are_corrected() -> None:
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=["ana"])
     config = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
-    config = config.replace(question=OUTING)
+    config = replace(config, question=OUTING)
     assert config.apply_review(OUTING.lists).question.searches == OUTING.searches
     assert config.apply_review([make_list("outing", "Cinema", "Zoo")]).question.searches == ()

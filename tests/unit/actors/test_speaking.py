@@ -1,7 +1,7 @@
 """What a twin says in a room, and what the prompts behind it hold. The LLM's answers are scripted."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from unittest.mock import AsyncMock
@@ -45,14 +45,15 @@ def say(wording: str, subject: str, score: float = 1, audience: str = "group") -
 SUSHI = say("I love sushi.", "sushi")
 ALLERGY = make_entry(PEANUT, wording="No peanuts.", quote="RAW")
 KNOWN = (SUSHI, say("Rather noodles.", "noodles", audience="mediator"), say("I love soup.", "soup", 1, "self"), ALLERGY)
-DINNER = make_question("Pizza", "Sushi", text="What shall we eat?", name="dinner").replace(
+DINNER = replace(
+    make_question("Pizza", "Sushi", text="What shall we eat?", name="dinner"),
     topics=["food"],
     description="A choir's outing.",
     messages=[Message(id="m", person="ben", text="Can anybody bring a ladder?")],
 )
-WELCOMING = DINNER.replace(lists=[DINNER.lists[0].replace(takes_ideas=True)])
-HOLIDAY = DINNER.replace(
-    text="When do we go?", lists=(), period=Period(start=date(2026, 12, 1), end=date(2026, 12, 31))
+WELCOMING = replace(DINNER, lists=[replace(DINNER.lists[0], takes_ideas=True)])
+HOLIDAY = replace(
+    DINNER, text="When do we go?", lists=(), period=Period(start=date(2026, 12, 1), end=date(2026, 12, 31))
 )
 FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700)]
 
@@ -116,7 +117,7 @@ async def test_each_sentence_and_the_guess_is_kept_only_if_the_twin_is_sure_enou
 
 async def test_what_was_added_to_a_note_stays_in_the_next_as_far_as_the_mediator_may_read_it() -> None:
     fold = make_fold(*KNOWN)
-    question = DINNER.replace(topics=(), cited=[entry.id for entry in fold.profile.entries[1:3]])
+    question = replace(DINNER, topics=(), cited=[entry.id for entry in fold.profile.entries[1:3]])
     note = (await make_speaker(fold, question, make_writer(notes="nothing")).write_position("debate")).note
     assert [source.text for source in note] == ["Rather noodles."]
 
@@ -135,7 +136,7 @@ async def test_a_small_note_has_only_what_is_picked_and_an_allergy_where_there_i
     assert [s.text for s in (await make_speaker(make_fold(*KNOWN), DINNER, model).write_position("debate")).note] == [
         "No peanuts."
     ]
-    assert not (await make_speaker(make_fold(*KNOWN), HOLIDAY.replace(topics=()), model).write_position("debate")).note
+    assert not (await make_speaker(make_fold(*KNOWN), replace(HOLIDAY, topics=()), model).write_position("debate")).note
 
 
 @pytest.mark.parametrize(
@@ -144,7 +145,7 @@ async def test_a_small_note_has_only_what_is_picked_and_an_allergy_where_there_i
 )
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
-    speaker = make_speaker(make_fold(*KNOWN), DINNER.replace(is_secret=is_secret), model, mode)
+    speaker = make_speaker(make_fold(*KNOWN), replace(DINNER, is_secret=is_secret), model, mode)
     opening = await speaker.write_position("debate")
     assert (bool(opening.position), bool(opening.note)) == (calls > 0, calls > 0)
     assert len(model.prompts) == calls
@@ -152,7 +153,7 @@ async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: b
 
 async def test_a_position_is_written_in_sight_of_the_plan() -> None:
     decided = BriefedDecision(heading="Outings", lines={"a": "We never eat out."})
-    question = DINNER.replace(briefing=ProjectBriefing(decisions=(decided,)))
+    question = replace(DINNER, briefing=ProjectBriefing(decisions=(decided,)))
     await make_speaker(make_fold(*KNOWN), question, model := make_writer()).write_position("debate")
     assert model.prompts[0]["plan"] == ["Outings\nWe never eat out."]
 
@@ -197,7 +198,7 @@ async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_
 
 
 async def test_a_note_is_bounded_and_keeps_hard_limits() -> None:
-    fold = make_fold(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
+    fold = make_fold(ALLERGY, *(replace(filler, audience="mediator") for filler in FILLERS))
     note = (await make_speaker(fold, DINNER, make_writer()).write_position("debate")).note
     assert (note[0].text, len(note)) == ("No peanuts.", 1 + MAX_NOTE_ENTRIES)
 
@@ -219,7 +220,7 @@ async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:
 
 async def test_a_poll_gives_old_words_with_their_day() -> None:
     fold = make_fold(say("Pizza suits my son, who is two.", "pizza"))
-    years_later = DINNER.replace(asked_at=datetime(2035, 3, 4, tzinfo=UTC))
+    years_later = replace(DINNER, asked_at=datetime(2035, 3, 4, tzinfo=UTC))
     opening = await make_speaker(fold, years_later).write_position("poll")
     assert opening.position.text == "Pizza suits my son, who is two (2026-11-20)."
 
@@ -237,7 +238,7 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
 async def test_a_twin_proposes_no_more_than_the_room_takes_even_if_several_options_win() -> None:
     dishes = ("sushi", "satay", "halloumi", "pizza", "soup", "rice", "salad")
     question = make_question(name="dinner")
-    question = question.replace(lists=[question.lists[0].replace(picks=3)])
+    question = replace(question, lists=[replace(question.lists[0], picks=3)])
     speaker = make_speaker(make_fold(*(say(f"I love {dish}.", dish) for dish in dishes)), question)
     assert len((await speaker.write_position("poll")).position.proposed["dinner"]) == MAX_IDEAS
 
@@ -281,7 +282,7 @@ async def test_a_limit_that_is_dated_outside_the_period_stays_out_of_the_note() 
         make_entry(Availability(state=state, intervals=[span_december(day, day)]), wording=f"{state} {day}")
         for state, day in (("unavailable", 3), ("unavailable", 20), ("only", 25))
     ]
-    question = HOLIDAY.replace(period=Period(start=date(2026, 12, 1), end=date(2026, 12, 10)))
+    question = replace(HOLIDAY, period=Period(start=date(2026, 12, 1), end=date(2026, 12, 10)))
     note = (await make_speaker(make_fold(*entries), question, make_writer()).write_position("debate")).note
     assert [source.text for source in note] == ["unavailable 3", "only 25"]
 
@@ -308,7 +309,7 @@ async def test_a_note_has_the_whole_days_away_in_the_period_without_titles() -> 
     ]
     [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
     assert set(logged.record.noted) == {source.id for source in note}
-    assert not (await twin.write_position(HOLIDAY.replace(period=None), "debate")).note
+    assert not (await twin.write_position(replace(HOLIDAY, period=None), "debate")).note
     assert not (await twin.write_position(HOLIDAY, "poll")).note
 
 

@@ -1,6 +1,6 @@
 """A twin's replies and objections, and what it learns from a debate. The LLM's answers are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -35,14 +35,15 @@ from tests.unit.matching.keyless import make_question
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.rating.fixtures import like
 
-QUESTION = make_question(text="Do we sell the house?").replace(lists=())
-HEARD = QUESTION.replace(
+QUESTION = replace(make_question(text="Do we sell the house?"), lists=())
+HEARD = replace(
+    QUESTION,
     messages=[
         Message(kind="position", id="m1", person="ana", text="Let us sell.", by_twin=True),
         Message(
             kind="position", id="m2", person="ben", text="I would sell. But I need an orchard or a field for bees."
         ),
-    ]
+    ],
 )
 SALE = Proposal(resolution=make_option("We sell.\nWe sell in May."))
 WORDINGS = {"group": "I have an empty orchard.", "mediator": "SECRET wish.", "self": "SECRET opinion."}
@@ -103,7 +104,7 @@ async def test_a_reply_is_written_from_group_wordings_alone_rated_in_sight_of_ev
 async def test_a_reply_before_guests_is_written_without_the_project(admits_guests: bool) -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
-    await twin.write_reply(HEARD.replace(description="Our estate.", admits_guests=admits_guests))
+    await twin.write_reply(replace(HEARD, description="Our estate.", admits_guests=admits_guests))
     assert ("Our estate." in str(ana.model.prompts)) != admits_guests
 
 
@@ -173,7 +174,7 @@ async def test_a_reply_adds_only_wordings_to_the_note_and_a_restriction_withdraw
 async def test_without_a_reply_or_anything_to_add_there_is_no_sealed_call() -> None:
     ana = Ana()
     twin = await ana.start(lambda _: {"text": ""})
-    await twin.write_reply(HEARD.replace(cited=[ana.ids["group"], ana.ids["mediator"]]))
+    await twin.write_reply(replace(HEARD, cited=[ana.ids["group"], ana.ids["mediator"]]))
     assert len(ana.model.prompts) == 1
 
 
@@ -221,7 +222,7 @@ async def test_a_vote_is_remembered_by_list_beside_the_twins_ratings_until_anoth
     world = TwinWorld({"ana": "Ana"})
     learner = ChoiceLearner(world.journal, world.clock, AsyncMock(return_value=NOW))
     dishes = make_question("Pizza", "Sushi", name="dish")
-    question = dishes.replace(lists=[*dishes.lists, *make_question("Tea", name="drink").lists])
+    question = replace(dishes, lists=[*dishes.lists, *make_question("Tea", name="drink").lists])
     pizza, _, tea = question.options
     expected = TwinVerdicts(person="ana", verdicts=[Verdict(option=pizza.id, rating=1)])
     twin = await world.twin("ana")
@@ -233,7 +234,7 @@ async def test_a_vote_is_remembered_by_list_beside_the_twins_ratings_until_anoth
     first = Vote(person="ana", marks=[Mark(option=pizza.id, rating=5), Mark(option=tea.id, rating=0)])
     dish = (RatedOption(label="Pizza", score=5, expected=1),)
     assert await learn(first) == [dish, (RatedOption(label="Tea", score=0),)]
-    assert await learn(first.replace(marks=first.marks[:1]), first) == [dish]
+    assert await learn(replace(first, marks=first.marks[:1]), first) == [dish]
 
 
 @pytest.mark.parametrize(("labels", "other"), [(["Ndole"], ["Bobotie"]), (["Yes", "No"], ["Yes", "No"])])
@@ -243,7 +244,7 @@ async def test_an_answer_lifts_a_limit_only_for_what_was_asked(labels: list[str]
     allergy = await world.add_entry(Allergy(allergen="peanut"), 2026)
     twin = await world.twin("ana")
     asked = make_question(*labels, text="Dinner?", name="cook ndole")
-    later = make_question(*other, text="Dinner again?", name="cook bobotie").replace(room="later")
+    later = replace(make_question(*other, text="Dinner again?", name="cook bobotie"), room="later")
 
     async def list_limits(question: RoomQuestion) -> tuple[str, ...]:
         response = await twin.judge(question, DraftToJudge(options=question.options))

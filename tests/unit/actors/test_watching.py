@@ -1,5 +1,6 @@
 """What a watching twin is shown, and what it makes of the answer. The LLM is scripted."""
 
+from copy import replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -86,7 +87,7 @@ async def test_a_long_plan_keeps_the_persons_tasks_and_no_history() -> None:
     llm = ScriptedLlm()
     rules = [PlanLine(id=str(number), room_id="r", text=f"Rule {number} " * 50) for number in range(200)]
     ended = PlanLine(id="old", room_id="r", text="Bake scones", state="ended")
-    own = PRINT.replace(text="Print posters. " * 50)  # too long to fit into a gap
+    own = replace(PRINT, text="Print posters. " * 50)  # too long to fit into a gap
     await (await create_twin(llm)).twin.watch(build_request("Hello.", lines=(ended, *rules, own)))
     prompt = llm.calls[0].prompt
     assert "Print posters" in prompt
@@ -100,7 +101,7 @@ async def test_a_full_calendar_shows_the_appointments_on_the_plans_days() -> Non
     profile = Profile(person="ana", name="Ana", busy=[KnownBusy(evidence_id="b", busy=one) for one in busy])
     task = Task(label="Print", owner="ana", days=Period(start=date(2026, 12, 24), end=date(2026, 12, 24)))
     llm = ScriptedLlm()
-    await WATCH.run(llm, build_request("Hello.", lines=(PRINT.replace(facts=Facts(tasks=[task])),)), profile, [])
+    await WATCH.run(llm, build_request("Hello.", lines=(replace(PRINT, facts=Facts(tasks=[task])),)), profile, [])
     assert "Visit on 12-24" in llm.calls[0].prompt
     assert "Visit on 12-22" not in llm.calls[0].prompt
 

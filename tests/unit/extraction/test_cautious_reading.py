@@ -1,5 +1,7 @@
 """Without an LLM, what may be another person's words is not read, and what may be a secret stays private."""
 
+from copy import replace
+
 import pytest
 
 from offline.extraction.extractor import OfflineExtractor
@@ -95,7 +97,7 @@ REQUESTS = [
 
 
 def extract(*texts: str, **fields: object) -> Extraction:
-    sources = [SourceText(text=text, written_at=NOW).replace(**fields) for text in texts]
+    sources = [replace(SourceText(text=text, written_at=NOW), **fields) for text in texts]
     return OfflineExtractor().extract_sync(sources, ANA)
 
 

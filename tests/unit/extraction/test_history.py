@@ -1,5 +1,6 @@
 """What the LLM is sent of a large import."""
 
+from copy import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -31,7 +32,7 @@ async def test_only_a_recent_message_has_its_time_of_day() -> None:
 async def test_context_never_splits_a_leftover_off_a_full_batch(context_chars: int, sizes: list[int]) -> None:
     model = ScriptedExtraction()
     message = SourceText(text="x" * 85, written_at=datetime(2026, 5, 1, tzinfo=UTC), is_imported=True)
-    batch = [message.replace(context="y" * context_chars)] * (MAX_BATCH_CHARS // measure_source(message))
+    batch = [replace(message, context="y" * context_chars)] * (MAX_BATCH_CHARS // measure_source(message))
     await extract_batches(model, batch, Author(uid="ana", name="Ana"))
     assert [prompt.count(message.text) for prompt in model.prompts] == sizes
 

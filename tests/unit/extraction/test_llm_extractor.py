@@ -3,6 +3,7 @@
 import json
 from collections.abc import Sequence
 from contextlib import suppress
+from copy import replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from zoneinfo import ZoneInfo
@@ -377,7 +378,7 @@ async def test_model_that_is_always_truncated_fails() -> None:
 
 @pytest.mark.parametrize("is_secret", [True, False])
 async def test_a_repetition_is_as_secret_as_the_known_entry(is_secret: bool) -> None:
-    known = make_entry(KARTING).replace(private=is_secret, confidential=is_secret)
+    known = replace(make_entry(KARTING), private=is_secret, confidential=is_secret)
     diary = source("Karting is fun.", is_imported=True)
     [found] = (await extract(diary, claim("like", "Karting", "karting"), known=[known])).statements
     assert found.statement.confidential == is_secret

@@ -1,5 +1,6 @@
 """Where and when an extracted statement holds, offline and with a scripted LLM."""
 
+from copy import replace
 from datetime import timedelta
 from typing import Any
 
@@ -20,11 +21,11 @@ from tests.profiles import NOW, make_entry
 
 ANA = Author(uid="ana", name="Ana", timezone="Europe/Berlin", projects=[("c", "Choir"), ("j", "Day job")])
 CHAT = SourceText(text="Some words.", kind="a chat", written_at=NOW, project="c")
-POST = CHAT.replace(is_post=True)
+POST = replace(CHAT, is_post=True)
 
 
 def read_offline(text: str, source: SourceText = CHAT, *known: Any) -> list[Statement]:
-    found = OfflineExtractor().extract_sync([source.replace(text=text)], ANA, known)
+    found = OfflineExtractor().extract_sync([replace(source, text=text)], ANA, known)
     return [statement.statement for statement in found.statements]
 
 
@@ -49,7 +50,7 @@ async def read_claim(source: SourceText, kind: str, *known: ProfileEntry, **fiel
         (POST, "I can't do Mondays.", ["in c"]),
         (POST, "In general I can't do Mondays.", [""]),
         (POST, "I am vegan. I use a wheelchair. I love jazz.", ["", "", ""]),
-        (CHAT.replace(project=None), "I can work 2 hours a week on this project.", []),
+        (replace(CHAT, project=None), "I can work 2 hours a week on this project.", []),
         (CHAT, "I am away on Friday for a wedding.", []),
         (CHAT, "I can't do Mondays for two weeks.", []),
         (CHAT, "I can spend 50 euros on Friday.", []),
@@ -61,7 +62,7 @@ def test_a_limit_is_read_with_its_scope_or_not_at_all(source: SourceText, text: 
 
 
 def test_a_denial_in_the_chat_ends_a_posted_limit() -> None:
-    [posted] = read_offline("I work on Fridays.", POST.replace(written_at=NOW - timedelta(days=1)))
+    [posted] = read_offline("I work on Fridays.", replace(POST, written_at=NOW - timedelta(days=1)))
     [denial] = read_offline("I don't work on Fridays any more.", CHAT, posted)
     assert all(entry.superseded_at for entry in resolve_entries({"a": posted, "b": denial}, NOW))
 
@@ -100,7 +101,7 @@ async def test_a_period_can_end_at_a_time_of_day() -> None:
 async def test_the_llm_sees_the_project_and_known_entries_side_by_side() -> None:
     lasting = make_entry(Capacity(amount=9))
     model = ScriptedExtraction()
-    known = [lasting, lasting.limit_to(Scope(project="j")), lasting.replace(valid_until=NOW + timedelta(days=1))]
+    known = [lasting, lasting.limit_to(Scope(project="j")), replace(lasting, valid_until=NOW + timedelta(days=1))]
     await build_extractor(model).extract([CHAT], ANA, known)
     for part in ("2. Day job", "a chat; project: Choir", "(in Day job)", "3. (2026-11-20, ends 2026-11-21 10:00)"):
         assert part in model.prompts[0]

@@ -1,5 +1,6 @@
 """Projection of journal events to graph facts."""
 
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -131,7 +132,7 @@ def test_chat_facts_omit_text_and_twin_turns() -> None:
 
 
 def test_a_follow_up_writes_nothing_to_the_graph() -> None:
-    message = make_chat_turn("And then?", "guest", sender="ben").replace(is_follow_up=True)
+    message = replace(make_chat_turn("And then?", "guest", sender="ben"), is_follow_up=True)
     assert build_personal_facts("ana", "Ana", [store(message)]) == []
 
 

@@ -1,5 +1,7 @@
 """A room's votes and results in its project's graph."""
 
+from copy import replace
+
 import pytest
 
 from graph import ontology
@@ -18,7 +20,7 @@ SEA = make_option("sea")
 def open_room(*labels: str, **terms: object) -> RoomOpened:
     request = {"project": "trip", "question": "Where?", "lists": [make_list("where", *labels)]}
     config = make_config(["ana", "ben"], request | terms, model="scripted")
-    return RoomOpened(config=config.replace(question=config.question.replace(id="p1")))
+    return RoomOpened(config=replace(config, question=replace(config.question, id="p1")))
 
 
 OPENING = open_room("sea", "hills", mode="poll")
@@ -66,7 +68,7 @@ def test_a_secret_poll_gives_no_votes() -> None:
 
 
 def test_an_option_that_was_added_in_the_room_is_not_named() -> None:
-    idea = Submitted(submission=mark(hut=5).submission.replace(proposed={"where": [make_option("hut")]}))
+    idea = Submitted(submission=replace(mark(hut=5).submission, proposed={"where": [make_option("hut")]}))
     [voted] = list_votes(OPENING, idea)
     assert "hut" not in str(voted)
 

@@ -1,5 +1,6 @@
 """Parse a file that Ana uploads, and find out which of its words count as hers."""
 
+from copy import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -24,7 +25,7 @@ def parse(name: str, data: str | bytes | None = None) -> ParsedDocument:
 
 
 def decide(document: ParsedDocument, **upload: Any) -> set[str] | None:
-    speakers = DocumentAuthorship(document, UPLOAD.replace(**upload)).speakers
+    speakers = DocumentAuthorship(document, replace(UPLOAD, **upload)).speakers
     return ASKS if speakers.needs_answer else speakers.own_names
 
 

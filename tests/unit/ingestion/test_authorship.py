@@ -1,6 +1,7 @@
 """What in a file is the uploader's, and when they are asked."""
 
 import json
+from copy import replace
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -158,7 +159,7 @@ def test_uploader_is_asked_about_a_forwarded_text_chat_or_recording() -> None:
     recording = parse("talk.vtt", "WEBVTT\n\n00:01.000 --> 00:05.000\nI love tea.\n")
     for document in (parse("notes.txt", "I love tea."), chat("Me", "Ben"), recording):
         assert not DocumentAuthorship(document, UPLOAD).speakers.needs_answer
-        assert DocumentAuthorship(document, UPLOAD.replace(own=False)).speakers.needs_answer
+        assert DocumentAuthorship(document, replace(UPLOAD, own=False)).speakers.needs_answer
 
 
 @pytest.mark.parametrize(("name", "is_own"), [("Ana,Sousa", True), ("Ben,Hall", False)])
@@ -182,7 +183,7 @@ def test_author_in_metadata(creator: str, editor: str, text: str, own: set[str] 
     properties = f"<dc:creator>{creator}</dc:creator><cp:lastModifiedBy>{editor}</cp:lastModifiedBy>"
     with ZipFile(data, "w") as package:
         package.writestr("docProps/core.xml", properties)
-    assert decide(parse("form.txt", text).replace(saved_by=read_last_author("form.docx", data.getvalue()))) == own
+    assert decide(replace(parse("form.txt", text), saved_by=read_last_author("form.docx", data.getvalue()))) == own
 
 
 def test_prompts_of_a_journal_do_not_become_the_uploaders_names() -> None:
@@ -195,7 +196,7 @@ def test_prompts_of_a_journal_do_not_become_the_uploaders_names() -> None:
 def test_direct_message_is_not_shared(note: str) -> None:
     text = f"10:01:02 From Ana Sousa (Quay) to Everyone:\n\tHi\n10:01:09 From Ben to Ana Sousa{note}:\n\tI quit.\n"
     document = parse("chat.txt", text)
-    items = DocumentItems(document, UPLOAD.replace(project="yard"), four_letter_pieces)
+    items = DocumentItems(document, replace(UPLOAD, project="yard"), four_letter_pieces)
     events = [items.build_version(item, []).events[0].event.model_dump() for item in document.items]
     assert [(event["project"], event["private"]) for event in events] == [("yard", False), (None, True)]
 
@@ -221,8 +222,11 @@ def test_no_layout_decides_whose_a_text_is(head: str) -> None:
 
 def test_an_answer_about_the_speakers_of_an_earlier_version_still_holds() -> None:
     earlier = chat("Storm", "Ben")  # 0.4.0 split a pasted chat into turns.
-    upload = UPLOAD.replace(
-        sha256="old", candidates=DocumentAuthorship(earlier, UPLOAD).speakers.authors, answers=answer(earlier, "Storm")
+    upload = replace(
+        UPLOAD,
+        sha256="old",
+        candidates=DocumentAuthorship(earlier, UPLOAD).speakers.authors,
+        answers=answer(earlier, "Storm"),
     )
     adapted = adapt_upload(parse("a.md", "Storm: I love sailing.\nBen: I hate boats."), upload)
     assert (adapted.speaks_as, adapted.claimed) == (("Storm",), ())

@@ -1,5 +1,6 @@
 """Where the date of writing comes from, and what holds if there is none."""
 
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
 from unittest.mock import Mock
@@ -64,7 +65,7 @@ def test_recording_date() -> None:
 )
 def test_name_dates_a_file(name: str) -> None:
     options = make_parse_options()
-    document = parse_file("note.txt", NOTE, options).replace(name=f"{name}.txt")
+    document = replace(parse_file("note.txt", NOTE, options), name=f"{name}.txt")
     assert str(date_document(document, options).dated) == DAY
 
 
@@ -130,7 +131,7 @@ def test_only_a_plausible_time_of_saving_counts(part: str, tag: str, day: str) -
     options = make_parse_options()
     with ZipFile(data, "w") as package:
         package.writestr(part, f"<{tag}>{day}T23:15:00Z</{tag}>")
-    document = parse_file("note.txt", NOTE, options).replace(saved_at=read_timestamps("note", data.getvalue()))
+    document = replace(parse_file("note.txt", NOTE, options), saved_at=read_timestamps("note", data.getvalue()))
     assert (date_document(document, options).dated is not None) is (day == DAY)
 
 
@@ -165,7 +166,7 @@ OUTGROWN = "I am no longer allergic to celery."
 def test_undated_and_dated_statements(undated: str, dated: str, days_before_upload: int, holding: set[str]) -> None:
     found = {"undated": extract(undated), "dated": extract(dated, NOW - timedelta(days_before_upload))}
     statements = {id: extraction.statements[0].statement for id, extraction in found.items()}
-    in_files = {id: old.replace(span={"document": id, "start": 0, "end": 9}) for id, old in statements.items()}
+    in_files = {id: replace(old, span={"document": id, "start": 0, "end": 9}) for id, old in statements.items()}
     entries = resolve_entries(in_files)
     assert {entry.id for entry in entries if not entry.superseded_at} == holding
     assert [entry.id for entry in cite_entries(entries) if entry.valid_from] == ["dated"]

@@ -1,5 +1,6 @@
 """Attribution of items by name, alias or phone number."""
 
+from copy import replace
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -208,5 +209,5 @@ def test_a_title_line_is_no_listener() -> None:
     [(["ana_s", "ben"], {"ana_s"}), (["ana_s", "Ana Lima"], set()), (["anabel", "ben"], set())],
 )
 def test_a_given_name_matches_its_only_longer_form(authors: list[str], own: set[str]) -> None:
-    upload = make_upload().replace(person=Author(uid="ana", name="Ana"))
+    upload = replace(make_upload(), person=Author(uid="ana", name="Ana"))
     assert find_own_authors(make_chat(*authors), upload) == own

@@ -1,6 +1,7 @@
 """A mailbox keeps its envelopes and all of its words. The LLM is scripted."""
 
 import io
+from copy import replace
 from pathlib import Path
 
 import pytest
@@ -127,7 +128,7 @@ def test_quoted_words_are_searchable_but_neither_theirs_nor_shared() -> None:
 
 
 def find_speakers(mailbox: str, *aliases: str, answers: tuple[AnsweredFile, ...] = ()) -> FileAuthors:
-    upload = make_upload().replace(person=Author(uid="ana", name="Ana Sousa", aliases=aliases), answers=answers)
+    upload = replace(make_upload(), person=Author(uid="ana", name="Ana Sousa", aliases=aliases), answers=answers)
     return DocumentAuthorship(parse_chat("all.mbox", mailbox), upload).speakers
 
 

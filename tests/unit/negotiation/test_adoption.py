@@ -1,6 +1,7 @@
 """The lines that adopting an option adds to a plan, and what is left of the option once some have gone."""
 
 from collections.abc import Collection
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 
 from negotiation.plan.adoption import build_amendment
@@ -20,17 +21,21 @@ MEMBERS = ("ana", "ben")
 HOSTING = Task(label="Hosting", owner="ana", hours=3, days=Period(start=date(2027, 1, 4), end=date(2027, 1, 15)))
 LOGO = Task(label="Logo", owner="ben", days=Period(start=date(2027, 1, 4), end=date(2027, 1, 8)))
 LAUNCH = Meeting(label="Launch", start=START + timedelta(days=40), end=START + timedelta(days=40, hours=3))
-FIRST = make_option(
-    "We launch in February\n\n- Launch on **13 February**.\n- No adverts.\n- Ana sets up the hosting by 15 January.",
-    Facts(meetings=(LAUNCH,), tasks=(HOSTING, LOGO)),
-).replace(stated_in=(1, 3, 0))
+FIRST = replace(
+    make_option(
+        "We launch in February\n\n- Launch on **13 February**.\n- No adverts.\n"
+        "- Ana sets up the hosting by 15 January.",
+        Facts(meetings=(LAUNCH,), tasks=(HOSTING, LOGO)),
+    ),
+    stated_in=(1, 3, 0),
+)
 
 
 def adopt(*options: Option, lists: tuple[OptionList, ...] = (), members: Collection[str] = MEMBERS) -> PlanAmended:
     """Return the entry of a poll among these `lists`, or else of a debate, that adopts the options."""
     config = make_config(MEMBERS, {"mode": "debate"}, model="scripted", asked_at=START)
     if lists:
-        config = config.replace(mode="poll", question=config.question.replace(lists=lists))
+        config = replace(config, mode="poll", question=replace(config.question, lists=lists))
     ending = RoundEnd(Result(outcome="decided", adopted=options), "answered", answered=MEMBERS, agreed=MEMBERS)
     return build_amendment(config, ending, members, ProjectPlan(), START)
 
@@ -67,7 +72,7 @@ def test_a_point_and_the_fact_that_it_states_are_one_line() -> None:
 
 
 def test_two_tasks_of_one_point_are_finished_separately() -> None:
-    both = make_option("Work\n\nAna hosts, and Ben draws.", Facts(tasks=(HOSTING, LOGO))).replace(stated_in=(1, 1))
+    both = replace(make_option("Work\n\nAna hosts, and Ben draws.", Facts(tasks=(HOSTING, LOGO))), stated_in=(1, 1))
 
     assert [line.task for line in adopt(both).decision.lines] == [None, HOSTING, LOGO]
 
@@ -75,10 +80,10 @@ def test_two_tasks_of_one_point_are_finished_separately() -> None:
 def test_finishing_a_task_cannot_end_a_meeting_of_the_group() -> None:
     def split(meeting: Meeting) -> list[Task | None]:
         option = make_option("Launch\n\nAna hosts the launch.", Facts(meetings=[meeting], tasks=[HOSTING]))
-        return [line.task for line in adopt(option.replace(stated_in=(1, 1))).decision.lines]
+        return [line.task for line in adopt(replace(option, stated_in=(1, 1))).decision.lines]
 
     assert split(LAUNCH) == [None, HOSTING]
-    assert split(LAUNCH.replace(people=["ana"])) == [HOSTING]
+    assert split(replace(LAUNCH, people=["ana"])) == [HOSTING]
 
 
 def test_the_task_of_somebody_who_has_gone_has_no_owner() -> None:

@@ -1,5 +1,7 @@
 """The budget that a question states rules out dearer options, or is reported as unused."""
 
+from copy import replace
+
 import pytest
 
 from actors.representing.judging.facts import exceeds_budget
@@ -17,7 +19,7 @@ def configure(question: str, budget: Price) -> RoomConfig:
     request = RoomRequest(project="club", question=question, participants=("ana", "ben"))
     environment = RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW)
     parsed = parse_question(make_parse_request(request, environment))
-    return build_room_config(request, environment, parsed.replace(budget=budget))
+    return build_room_config(request, environment, replace(parsed, budget=budget))
 
 
 def test_the_preview_names_what_is_over_the_budget() -> None:

@@ -1,5 +1,7 @@
 """An organiser's correction keeps the ID of what stays, and gives any edited option a new one."""
 
+from copy import replace
+
 from negotiation.corrections import read_correction
 from offline.fallback import build_parser
 from offline.questions.parser import OfflineQuestionParser
@@ -29,7 +31,7 @@ async def test_a_restated_list_is_unchanged_and_a_new_task_gets_the_period() -> 
     config = configure("Who does what next month: mow (2 h), then paint (3 h)?")
     given = restate_list(config.question.lists[0])
     (corrected,) = await read_correction(
-        config, [given.replace(options=[*given.options, "rake"])], OfflineQuestionParser()
+        config, [replace(given, options=[*given.options, "rake"])], OfflineQuestionParser()
     )
     assert list(corrected.options[:2]) == config.question.options
     assert config.question.period

@@ -1,6 +1,7 @@
 """The steps of a pass, between a scripted mediator and scripted twins."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from itertools import groupby
 from unittest.mock import AsyncMock
@@ -166,7 +167,7 @@ async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
 
 
 async def test_a_twin_objects_once_to_a_decision_that_is_kept():
-    kept = SUSHI.replace(dissent="Ana disagrees.")
+    kept = replace(SUSHI, dissent="Ana disagrees.")
     ana = Debater("ana", rates={"sushi": 1}, objects="I dislike raw fish.")
     room = DebateHarness(ScriptedMediator([SUSHI, kept]), ana, Debater("ben"), max_proposals=4)
     debate = await room.run("ana")
@@ -204,7 +205,7 @@ async def test_struck_and_copied_lines_are_removed_with_their_empty_heading():
         "### Reasons\n- It is near.\n- Somebody cannot spend more than ten euros now.\n### Dissent\n- Ben hates it."
     )
     ana = Debater("ana", note="I cannot spend more than ten euros")
-    mediator = ScriptedMediator([PIZZA.replace(explanation=explanation)])
+    mediator = ScriptedMediator([replace(PIZZA, explanation=explanation)])
     debate = await DebateHarness(mediator, ana, Debater("ben", strikes="hates")).run()
 
     assert debate.proposal
@@ -213,7 +214,7 @@ async def test_struck_and_copied_lines_are_removed_with_their_empty_heading():
 
 async def test_a_heading_stays_as_long_as_a_section_below_it_has_text():
     explanation = "## Why\n### Cost\n- It is cheap.\n## Dissent\n### Ben\n- He hates it."
-    mediator = ScriptedMediator([PIZZA.replace(explanation=explanation)])
+    mediator = ScriptedMediator([replace(PIZZA, explanation=explanation)])
     debate = await DebateHarness(mediator, Debater("ana"), Debater("ben", strikes="hates")).run()
 
     assert debate.proposal
@@ -415,7 +416,7 @@ async def test_a_withdrawal_while_the_mediator_writes_discards_its_text():
 
 
 async def test_only_the_resolution_of_a_closed_debate_outlasts_a_withdrawal():
-    mediator = ScriptedMediator([PIZZA.replace(explanation="Ana is fond of it.")])
+    mediator = ScriptedMediator([replace(PIZZA, explanation="Ana is fond of it.")])
     room = DebateHarness(mediator, Debater("ana", says="I adore pizza."), Debater("ben"), wait_for_people=False)
     await room.run()
     await room.send(Withdrawal(person="ana", sources=("ana-view",)))
@@ -454,8 +455,8 @@ async def list_free_times(last_day: date, *twins: Debater) -> Sequence[str]:
     """Return what the mediator first reads of a question that lists nothing, for the days from 2 June."""
     mediator = ScriptedMediator([PIZZA])
     room = DebateHarness(mediator, *twins)
-    question = room.config.question.replace(lists=(), period=Period(start=date(2026, 6, 2), end=last_day))
-    room.config = room.config.replace(question=question)
+    question = replace(room.config.question, lists=(), period=Period(start=date(2026, 6, 2), end=last_day))
+    room.config = replace(room.config, question=question)
     await room.run()
     return mediator.briefings[0].free_times
 

@@ -1,5 +1,6 @@
 """How people decide a debate: their answers, the count, and the closing."""
 
+from copy import replace
 from datetime import timedelta
 
 import pytest
@@ -80,7 +81,7 @@ async def test_an_agreement_does_not_survive_a_change_of_the_price():
 
 async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before_a_comment_is_heard():
     room = await start()
-    room.mediator.moves = [CHEAP.replace(explanation="It is near.")]
+    room.mediator.moves = [replace(CHEAP, explanation="It is near.")]
     await room.send(Agree("ana", ID))
     await room.send(PostComment("ben", "Is it near?"))
     await room.send(Agree("ben", ID))
@@ -185,7 +186,7 @@ async def test_a_debate_takes_no_marks():
 
 
 async def test_a_member_without_a_seat_reads_only_what_was_adopted():
-    room = DebateHarness(ScriptedMediator([CHEAP.replace(explanation="Ana is keen.")]), Debater("ana"), Debater("ben"))
+    room = DebateHarness(ScriptedMediator([replace(CHEAP, explanation="Ana is keen.")]), Debater("ana"), Debater("ben"))
     await room.run()
     assert "Luigi" not in (await room.rooms.view("r1")).build_state().model_dump_json()
 

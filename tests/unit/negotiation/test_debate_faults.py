@@ -1,6 +1,7 @@
 """What a debate keeps to when twins fail or cheat, words are withdrawn, people go, or its process dies."""
 
 import asyncio
+from copy import replace
 from itertools import count
 from typing import Any, override
 from unittest.mock import AsyncMock, patch
@@ -168,12 +169,12 @@ async def test_a_twin_can_neither_speak_nor_check_for_another():
         @override
         async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
             opening = await super().write_position(question, mode)
-            return opening.replace(person="ana", position=opening.position.replace(person="ana", by_twin=False))
+            return replace(opening, person="ana", position=replace(opening.position, person="ana", by_twin=False))
 
         @override
         async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
-            return response.replace(check=response.check.replace(person="ana"))
+            return replace(response, check=replace(response.check, person="ana"))
 
     ben = Forger("ben", says="Anything is fine for me.")
     room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", limits=("pizza",)), ben, wait_for_people=False)

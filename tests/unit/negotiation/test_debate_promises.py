@@ -1,5 +1,6 @@
 """Nobody is bound to what they did not read, a "no" holds, and a failure costs only its own part."""
 
+from copy import replace
 from datetime import timedelta
 from typing import Any
 from unittest.mock import AsyncMock
@@ -333,7 +334,7 @@ async def test_withdrawing_ones_own_position_leaves_what_rests_on_the_twins():
 
 async def test_a_resolution_that_comes_back_has_the_explanation_that_people_agreed_to():
     again = make_proposal("We have pizza.", explanation="Cleo pays the deposit.")
-    room = await start(PIZZA, SUSHI, again.replace(dissent="Ben would prefer sushi."))
+    room = await start(PIZZA, SUSHI, replace(again, dissent="Ben would prefer sushi."))
     await agree(room, PIZZA, "cleo")
     await room.send(TRY_AGAIN)
     debate = await room.send(TRY_AGAIN)
@@ -475,7 +476,7 @@ async def test_a_decision_is_struck_if_a_fact_copies_a_confidence(facts: Facts):
 
 async def test_a_twin_strikes_a_line_on_what_its_person_gives_up():
     concessions = "### Who gives up what\nAna gives up sushi.\nBen would have given in anyway."
-    room = await start(PIZZA.replace(concessions=concessions), ana=Debater("ana", strikes="given in"))
+    room = await start(replace(PIZZA, concessions=concessions), ana=Debater("ana", strikes="given in"))
     assert (await room.read()).proposal.explanation == "### Who gives up what\nAna gives up sushi."
 
 

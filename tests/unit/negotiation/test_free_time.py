@@ -1,5 +1,6 @@
 """Meetings and plans draw on the same free time."""
 
+from copy import replace
 from datetime import UTC, date, datetime
 from typing import Any
 
@@ -68,7 +69,7 @@ def build_profile(*parts: Any) -> Profile:
     entries, events, plans = ([x for x in parts if isinstance(x, kind)] for kind in (ProfileEntry, KnownBusy, Booking))
     resolved = resolve_entries({entry.id: entry for entry in entries})
     profile = Profile(person="ana", name="Ana", timezone=ZONE, entries=resolved, busy=events)
-    return select_for_project(profile.replace(plans={plan.project: plan for plan in plans}), "p")
+    return select_for_project(replace(profile, plans={plan.project: plan for plan in plans}), "p")
 
 
 CASES = {

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from unittest.mock import AsyncMock
 from zoneinfo import ZoneInfo
@@ -71,10 +72,10 @@ class Club:
     def close(self, ending: RoundEnd, challenges: str = "", lists: Sequence[OptionList] = ()) -> str:
         room = f"room-{self.ledger.version}"
         config = make_config(MEMBERS, {"mode": "debate"}, model="scripted")
-        context = config.question.project_context.replace(challenges=challenges)
+        context = replace(config.question.project_context, challenges=challenges)
         names = {person: person.capitalize() for person in MEMBERS}
-        question = config.question.replace(room=room, names=names, project_context=context, lists=lists)
-        config = config.replace(question=question)
+        question = replace(config.question, room=room, names=names, project_context=context, lists=lists)
+        config = replace(config, question=question)
         self.enter(build_amendment(config, ending, MEMBERS, self.plan, self.now))
         return room
 

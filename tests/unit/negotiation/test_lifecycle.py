@@ -1,6 +1,7 @@
 """When a room closes, what only a closing does, and what changes a closed room."""
 
 from contextlib import suppress
+from copy import replace
 from datetime import date, timedelta
 from typing import Any
 from unittest.mock import AsyncMock
@@ -181,7 +182,7 @@ async def test_a_decision_that_an_earlier_version_has_reopened_is_still_read() -
 
 async def test_the_room_of_a_challenge_is_neither_reopened_nor_cancelled() -> None:
     room = Rehearsal(expected=3)
-    room.config = room.config.replace(question=room.config.question.with_context(ProjectContext(challenges="r0")))
+    room.config = replace(room.config, question=room.config.question.with_context(ProjectContext(challenges="r0")))
     room.twins["ben"].rules_out = frozenset({"early", "late"})
     with pytest.raises(RequestError, match="challenge"):
         await room.count(RoomCancelled())
@@ -211,7 +212,7 @@ async def test_other_options_reopen_an_undecided_room() -> None:
     room = await close_undecided()
     [when] = room.config.question.lists
     assert (await room.count(ListsReviewed(lists=(when,)))).status == "closed"
-    assert (await room.count(ListsReviewed(lists=(when.replace(options=when.options[:1]),)))).status == "open"
+    assert (await room.count(ListsReviewed(lists=(replace(when, options=when.options[:1]),)))).status == "open"
 
 
 async def test_the_best_attended_time_can_be_accepted_once_and_for_all() -> None:

@@ -3,7 +3,7 @@
 import asyncio
 import json
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from typing import Any, cast
 
@@ -62,7 +62,7 @@ class Scene(Group):
 
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         is_up = self.error is not OUTAGE
-        config = config.replace(model="scripted")
+        config = replace(config, model="scripted")
         return await super().run(config, is_llm_available=lambda: asyncio.sleep(0, is_up))
 
     async def wait(self, room: str, **time: float) -> Result:
@@ -211,11 +211,11 @@ async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) ->
     request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
     with pytest.raises(LlmUnavailable):
         await parser.parse(make_parse_request(request, environment))
-    request = request.replace(lists=[make_list("dinner", *MENU)], mode="poll")
+    request = replace(request, lists=[make_list("dinner", *MENU)], mode="poll")
     config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
     assert "not used: any time, price or rule" in describe_understanding(config).text
 
-    debate = describe_understanding(config.replace(mode="debate"))
+    debate = describe_understanding(replace(config, mode="debate"))
     assert (debate.unused, "not used" in debate.text) == ((), False), "its mediator reads the whole question"
 
 
@@ -248,7 +248,7 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     room = await scene.decide("sushi", "maki", topics=["food"])
     assert "unread" not in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
 
-    again = message.replace(key="again", event=message.event.replace(message_id="again", content="Prawns harm me."))
+    again = replace(message, key="again", event=replace(message.event, message_id="again", content="Prawns harm me."))
     await world.journal.append([again], "again")
     await scene.twins["ana"].memory.set_messages_aside([str(again.id)])
     [question] = await scene.twins["ana"].editor.list_questions()

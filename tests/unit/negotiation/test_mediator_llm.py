@@ -2,7 +2,8 @@
 
 import json
 from collections.abc import AsyncGenerator, Sequence
-from dataclasses import dataclass, field, replace
+from copy import replace
+from dataclasses import dataclass, field
 
 import pytest
 
@@ -79,7 +80,7 @@ async def test_a_rule_joins_only_the_requests_that_need_it(briefing: Briefing, r
 
 
 async def test_an_option_is_picked_also_if_it_is_copied_with_its_details():
-    question = QUESTION.replace(lists=[QUESTION.lists[0].replace(options=[make_option("Satay\nwith peanuts")])])
+    question = replace(QUESTION, lists=[replace(QUESTION.lists[0], options=[make_option("Satay\nwith peanuts")])])
     model = Repeating(PIZZA | {"picks": ["Satay; with peanuts"]})
     assert (await LlmMediator(model).propose(replace(BRIEFING, question=question))).proposal.picks == ("Satay",)
 
@@ -107,7 +108,7 @@ async def test_a_kept_decision_keeps_its_explanation_but_for_the_dissent(kept: d
     answer = kept | {"explanation": "Ben pays the deposit.", "dissent": "Ana disagrees."}
     move = await LlmMediator(Repeating(answer)).propose(replace(BRIEFING, standing=standing))
 
-    assert move.proposal == standing.replace(dissent="Ana disagrees.")
+    assert move.proposal == replace(standing, dissent="Ana disagrees.")
 
 
 async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
@@ -120,7 +121,7 @@ async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
 
 async def test_a_decision_is_not_kept_once_another_has_ended_one_of_its_lines():
     standing = make_proposal("We have sushi.")
-    standing = standing.replace(resolution=standing.resolution.replace(ends=["a"]))
+    standing = replace(standing, resolution=replace(standing.resolution, ends=["a"]))
     model = Repeating({"keeps_decision": True})
     with pytest.raises(LlmUnusable):
         await LlmMediator(model).propose(replace(BRIEFING, standing=standing, project=ProjectBriefing(ended=["a"])))

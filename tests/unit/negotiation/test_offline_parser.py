@@ -1,5 +1,6 @@
 """The offline question parser: common forms are read, and the rest is reported as unused."""
 
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from zoneinfo import ZoneInfo
@@ -226,7 +227,7 @@ def test_ignores_text_without_window(text: str) -> None:
 
 def test_on_its_last_day_this_week_is_that_day() -> None:
     sunday = datetime(2026, 6, 7, tzinfo=UTC)
-    parsed = parse_question(make_request("When this week?").replace(asked_at=sunday))
+    parsed = parse_question(replace(make_request("When this week?"), asked_at=sunday))
     assert parsed.period == Period(start=sunday.date(), end=sunday.date())
 
 

@@ -1,5 +1,7 @@
 """What people's own marks and answers do in a poll, and when they close it. The twins are scripted."""
 
+from copy import replace
+
 import pytest
 
 from negotiation.commands import AcceptBallot, CastVote, LeaveToTwin
@@ -9,7 +11,7 @@ from parley.rooms.submissions import Joined, Left, ListsReviewed, ProfileChanged
 from tests.fakes.room_people import answer, make_list
 from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, is_firm, name_result
 
-WITH_IDEAS = FILMS.replace(takes_ideas=True)
+WITH_IDEAS = replace(FILMS, takes_ideas=True)
 ALIEN = frozenset({"Alien"})
 
 
@@ -107,7 +109,7 @@ async def test_a_no_to_a_time_is_a_veto_that_only_another_mark_on_it_takes_back(
     assert name_result(await poll.count(CastVote("cem", "late"))) == "late"
 
     [times] = poll.config.question.lists
-    await poll.count(ListsReviewed(lists=[times.replace(options=times.options[1:])]))
+    await poll.count(ListsReviewed(lists=[replace(times, options=times.options[1:])]))
     await poll.count(CastVote("cem", "late"))
     assert name_result(await poll.count(ListsReviewed(lists=[times]))) == "late"
     assert name_result(await poll.vote("-- -- ii")) == "early"
@@ -173,7 +175,7 @@ async def test_an_edited_option_is_a_new_one() -> None:
     poll = want_alien()
     await poll.vote("yi")
     [films] = poll.config.question.lists
-    edited = films.replace(options=(make_option("Alien\nin 3D"), films.options[1]))
+    edited = replace(films, options=(make_option("Alien\nin 3D"), films.options[1]))
     assert (await poll.count(ListsReviewed(lists=[edited]))).turnout.answered == 0
     assert [row.answer for row in await poll.list_rows("ana")] == [None, "if_need_be"]
 

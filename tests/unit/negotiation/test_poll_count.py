@@ -1,5 +1,6 @@
 """How a poll decides its lists, and how firm the result is. The twins are scripted."""
 
+from copy import replace
 from datetime import date, timedelta
 
 import pytest
@@ -148,7 +149,7 @@ async def test_a_veto_outlasts_only_a_removal(departure: Left | Removed, winner:
 
 async def test_unread_text_and_an_unused_part_make_a_result_provisional() -> None:
     poll = ScriptedPoll().rate("51 51 51")
-    poll.config = poll.config.replace(unused=("not too long",))
+    poll.config = replace(poll.config, unused=("not too long",))
     poll["ben"].has_unread = True
     assert [check.kind for check in (await poll.count()).pending] == ["unread", "unused"]
     poll["ben"].has_unread = False

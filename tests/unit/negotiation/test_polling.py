@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
+from copy import replace
 from typing import Any
 
 import pytest
@@ -47,7 +48,7 @@ def test_a_room_is_a_debate_or_a_poll(terms: dict[str, Any], model: str | None, 
 
 def test_the_mode_changes_no_tie_break() -> None:
     config = make_config(["ana", "ben"], PLACES)
-    assert config.replace(mode="debate").hash == config.hash
+    assert replace(config, mode="debate").hash == config.hash
 
 
 @pytest.mark.parametrize("command", [Agree("ana", "lake"), RequestPass("ana")])

@@ -1,5 +1,6 @@
 """A project's budgets and briefing in its rooms."""
 
+from copy import replace
 from itertools import chain, repeat
 from unittest.mock import patch
 
@@ -86,7 +87,7 @@ async def test_an_open_room_follows_the_budget() -> None:
 
 
 async def test_twins_get_the_briefing_for_their_verdicts_and_it_is_not_stored() -> None:
-    harness = RoomHarness(open_room().config.replace(model="scripted"))
+    harness = RoomHarness(replace(open_room().config, model="scripted"))
     ana = ScriptedTwin("ana", LIKES)
     with patch.object(ana, "judge", wraps=ana.judge) as cast:
         await harness.room(ana, ScriptedTwin("ben", LIKES), project=Project()).run()
@@ -104,7 +105,7 @@ def test_a_budget_for_a_period_counts_the_shared_costs_that_stand() -> None:
         "insurance": cost(24, per="year"),
         "trip": cost(500),
         "server": cost(5, "EUR", "month"),
-        "lessons": cost(5, per="month").replace(people=["ben"]),
+        "lessons": replace(cost(5, per="month"), people=["ben"]),
     }
     lines = {id: Facts(costs=[each]) for id, each in costs.items()}
     assert measure_spending(lines, Price(amount=20, currency="GBP", per="month")) == {"dues": 10, "insurance": 2}
@@ -126,8 +127,8 @@ def test_a_resolution_gets_what_the_plan_leaves_of_a_budget(
 async def test_a_room_does_not_close_on_a_budget_that_another_has_spent_meanwhile() -> None:
     options = [OptionRequest(text=text, facts=Facts(costs=[cost(5 * LIKES[text], per="year")])) for text in LIKES]
     harness = RoomHarness(make_config(PEOPLE, {"lists": [make_list("club", *options)], "mode": "poll"}))
-    budget = limit_dues().replace(limit=Price(amount=30, per="year"))
-    project = Project(budget.replace(spent={"dues": 10}))
+    budget = replace(limit_dues(), limit=Price(amount=30, per="year"))
+    project = Project(replace(budget, spent={"dues": 10}))
     with patch.object(project, "load_budgets", side_effect=chain([(budget,)], repeat(project.budgets))):
         assert get_result(await run(project, harness)) == "Cornwall"
 
@@ -141,4 +142,4 @@ def test_only_prices_that_certainly_exceed_a_budget_break_it() -> None:
     assert find_broken_budget(asked, price(30, 21)) == "At most 100"
     assert find_broken_budget(asked, price(30, 20)) == ""
     assert find_broken_budget(asked, price(30, euros=900)) == ""
-    assert find_broken_budget(asked.replace(admits_guests=True), price(51)) == "The project's budget"
+    assert find_broken_budget(replace(asked, admits_guests=True), price(51)) == "The project's budget"

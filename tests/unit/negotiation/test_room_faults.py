@@ -1,5 +1,6 @@
 """Twins that fail or cheat, and resuming after a crash."""
 
+from copy import replace
 from unittest.mock import AsyncMock
 
 import pytest
@@ -21,7 +22,7 @@ async def test_a_twin_speaks_for_no_other() -> None:
     class Impostor(ScriptedTwin):
         async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
-            return response.replace(check=response.check.replace(person="ana"))
+            return replace(response, check=replace(response.check, person="ana"))
 
     harness = RoomHarness(films())
     await harness.room(*make_voters()[:2], Impostor("cara", {"c": 5})).run()

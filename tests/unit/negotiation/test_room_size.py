@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Sequence
+from copy import replace
 
 import pytest
 
@@ -59,7 +60,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
                 await asyncio.Event().wait()
             return await super().judge(question, draft)
 
-    harness = RoomHarness(make_config(PEOPLE, POLL, model="scripted").replace(concurrent_twins=4))
+    harness = RoomHarness(replace(make_config(PEOPLE, POLL, model="scripted"), concurrent_twins=4))
     running = asyncio.create_task(harness.room(*map(Stalling, PEOPLE)).run())
     await full.wait()
     running.cancel()

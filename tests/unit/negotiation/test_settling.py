@@ -1,6 +1,7 @@
 """A twin that may settle small things agrees for its person, and only then. The LLM's answers are scripted."""
 
 from collections.abc import Mapping
+from copy import replace
 from dataclasses import dataclass
 from typing import Any, Self
 from unittest.mock import AsyncMock
@@ -51,7 +52,7 @@ class Team:
 
         terms = {"project": PROJECT, "question": "What is it called?", "mode": "debate", "wait_for_people": True}
         config = make_config(("ana", "ben", "cy"), terms, model="scripted", asked_at=group.world.clock.now())
-        config = config.replace(question=config.question.replace(opened_by="cy", **asked))
+        config = replace(config, question=replace(config.question, opened_by="cy", **asked))
         project = AsyncMock(**{"load_budgets.return_value": (), "load_briefing.return_value": PLAN})
         await group.run(config, project=project)
         return cls(group, config.question.room, project)

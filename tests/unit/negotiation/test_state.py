@@ -1,5 +1,7 @@
 """A room's state follows from the content and the order of its events."""
 
+from copy import replace
+
 from negotiation.commands import CastVote
 from offline.questions.parser import OfflineQuestionParser
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, view_openly
@@ -13,7 +15,7 @@ async def test_keys_carry_no_state_and_name_nobody() -> None:
     await harness.room(*twins).run()
     events = await harness.events()
     assert not any("ana" in event.key for event in events)
-    renamed = [event.replace(key=str(event.version)) for event in events]
+    renamed = [replace(event, key=str(event.version)) for event in events]
     assert view_openly(renamed).build_state() == view_openly(events).build_state()
 
 

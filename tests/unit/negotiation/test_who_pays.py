@@ -1,7 +1,7 @@
 """Who pays for a room's LLM calls outside a pass, and what a spent budget does to the others."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from typing import Any, cast, override
 
@@ -39,7 +39,7 @@ class PayingGroup(Group):
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         self.payers = []
         with bind_cause(Cause("ana", Priority.ROOM, config.question.room)):
-            return await super().run(config.replace(model="scripted"), **parts)
+            return await super().run(replace(config, model="scripted"), **parts)
 
 
 @pytest.fixture

@@ -1,5 +1,6 @@
 """A day or an hour is read in the zone of whoever wrote it."""
 
+from copy import replace
 from unittest.mock import AsyncMock
 
 import pytest
@@ -14,7 +15,7 @@ from tests.unit.privacy.group import Group
 
 async def test_a_correction_from_abroad_keeps_its_moment_or_its_date() -> None:
     config = configure("Shall we meet on 12 June 2026 or on 13 June 2026?")
-    config = config.replace(question=config.question.replace(timezone="Europe/Berlin"))
+    config = replace(config, question=replace(config.question, timezone="Europe/Berlin"))
     given = ListRequest(name="when", kind="times", options=["19 June 2026 at 15:00", "20 June 2026"])
     [listed] = await read_correction(config, [given], OfflineQuestionParser(), "America/New_York")
 

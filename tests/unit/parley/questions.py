@@ -1,5 +1,7 @@
 """Configure a room from a question that the offline parser reads, and add options to it."""
 
+from copy import replace
+
 from negotiation.config import RoomEnvironment, RoomRequest
 from parley.options import make_option
 from parley.rooms.config import RoomConfig
@@ -17,4 +19,4 @@ def configure(question: str, **fields: object) -> RoomConfig:
 
 def add_option(question: RoomQuestion, label: str) -> RoomQuestion:
     (listed,) = question.lists
-    return question.replace(lists=[listed.replace(options=(*listed.options, make_option(label)))])
+    return replace(question, lists=[replace(listed, options=(*listed.options, make_option(label)))])

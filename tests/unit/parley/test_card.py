@@ -1,5 +1,6 @@
 """A card has all that an agreement names, and each thing once."""
 
+from copy import replace
 from datetime import date
 
 import pytest
@@ -21,13 +22,13 @@ OWN = OwnAnswer(response="none", is_asked_again=False, twin="for", evidence=(), 
 
 
 def resolve(decision: str, *stated_in: int, headline: str = "We go", **facts: object) -> Option:
-    return make_resolution(headline, decision, Facts(**facts)).replace(stated_in=stated_in)
+    return replace(make_resolution(headline, decision, Facts(**facts)), stated_in=stated_in)
 
 
 def show(
     resolution: Option, earlier: Option | None = None, person: str = "ben", by_mediator: bool = True, **own: object
 ) -> ProposalCard:
-    reader = CardReader(QUESTION.zone, person, OWN.replace(**own))
+    reader = CardReader(QUESTION.zone, person, replace(OWN, **own))
     return build_card(
         QUESTION,
         resolution,
@@ -121,7 +122,7 @@ def test_an_intention_is_not_repeated_as_its_headline(intention: str) -> None:
 
 def test_changes_are_marked_in_place_for_whoever_answered_the_earlier_version() -> None:
     earlier = resolve("Nobody drinks.\nAna books the flat.\nBy train.", 2, tasks=[FLAT])
-    revised = resolve("By train.\nAna books the flat.\nPack skis.", 2, tasks=[FLAT.replace(hours=3)])
+    revised = resolve("By train.\nAna books the flat.\nPack skis.", 2, tasks=[replace(FLAT, hours=3)])
     changed = "Changed: Ana books the flat. — Ana · 3 h · due Fri 19 Jun (was: Ana · due Fri 19 Jun)"
     card = show(revised, earlier, is_asked_again=True)
     assert read(card) == ["By train.", changed, "New: Pack skis.", "Nobody drinks."]
@@ -130,7 +131,7 @@ def test_changes_are_marked_in_place_for_whoever_answered_the_earlier_version() 
 
 
 def test_what_follows_a_challenge_is_not_compared_with_the_lines_that_it_quoted() -> None:
-    keep = resolve("By car.", headline="Keep it as it is").replace(keeps_plan=True)
+    keep = replace(resolve("By car.", headline="Keep it as it is"), keeps_plan=True)
     assert read(show(resolve("By train."), keep, is_asked_again=True)) == ["By train."]
 
 

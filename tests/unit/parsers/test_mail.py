@@ -1,5 +1,6 @@
 """Single emails and mailboxes."""
 
+from copy import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -317,6 +318,6 @@ def test_a_mail_may_be_only_its_own_subject(subject: str, is_read: bool) -> None
 def test_a_mail_is_theirs_or_to_them_or_brings_a_question(sender: str, recipient: str, outcome: str) -> None:
     mail = f"From: {sender} <one@mail.example>\nTo: {recipient} <two@mail.example>\n\nI am allergic to prawns."
     document = parse_file("a.eml", mail.encode(), make_parse_options())
-    speakers = DocumentAuthorship(document, UPLOAD.replace(person=Author(uid="ana", name="Ana"))).speakers
+    speakers = DocumentAuthorship(document, replace(UPLOAD, person=Author(uid="ana", name="Ana"))).speakers
     assert bool(speakers.own_names) == (outcome == "own")
     assert speakers.needs_answer == (outcome == "asked")

@@ -1,7 +1,7 @@
 """People with unshared diaries, their real twins and rooms in this process, and what each of them can read."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from copy import replace
 from itertools import count
 from typing import Any, Self
 

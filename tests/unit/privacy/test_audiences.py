@@ -1,6 +1,6 @@
 """Who may hear an entry, and in which words. The LLM's answers are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from typing import Any
 
 import pytest

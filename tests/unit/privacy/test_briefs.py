@@ -1,7 +1,7 @@
 """A brief and the twins' answers have all that members allow, and depend on nothing else. LLM answers are scripted."""
 
 import json
-from dataclasses import replace
+from copy import replace
 from datetime import date
 from typing import Any
 

@@ -1,6 +1,6 @@
 """What a room's judgement is shown of a person. The LLM's answers are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from unittest.mock import AsyncMock
 
 import pytest
@@ -44,7 +44,7 @@ def make_question(world: TwinWorld) -> RoomQuestion:
 async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
-    question = make_question(world).replace(context=(NOTE,), **asked)
+    question = replace(make_question(world), context=(NOTE,), **asked)
     await (await world.twin("ana")).judge(question, DraftToJudge(options=question.options))
     (prompt,) = model.prompts
     return str(prompt)
@@ -106,14 +106,14 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
 ) -> None:
     ana = await world.twin("ana")
     [entry] = (await ana.memory.profile()).current
-    limit = ana.memory.fold.statements[entry.id].replace(value=PriceLimit(amount=20))
-    typed = limit.replace(origin="form", scope=Scope(occasion="parties")).restate()
+    limit = replace(ana.memory.fold.statements[entry.id], value=PriceLimit(amount=20))
+    typed = replace(limit, origin="form", scope=Scope(occasion="parties")).restate()
     await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
 
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
-    await (await world.twin("ana")).editor.load_policy(PROJECT, make_question(world).replace(description=NOTE))
+    await (await world.twin("ana")).editor.load_policy(PROJECT, replace(make_question(world), description=NOTE))
     (prompt,) = model.prompts
     assert (NOTE in str(prompt)) == is_member
 
@@ -141,6 +141,6 @@ async def test_it_sees_the_title_of_an_entrys_project(world: TwinWorld) -> None:
 async def test_it_sees_the_wording_that_the_person_typed_into_a_form(world: TwinWorld) -> None:
     ana = await world.twin("ana")
     [entry] = (await ana.memory.profile()).current
-    typed = ana.memory.fold.statements[entry.id].replace(origin="form", wording=REMARK).restate()
+    typed = replace(ana.memory.fold.statements[entry.id], origin="form", wording=REMARK).restate()
     await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
     assert REMARK in await read_prompt(world)

@@ -3,7 +3,7 @@
 import json
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from copy import replace
 from typing import Any, override
 
 import pytest

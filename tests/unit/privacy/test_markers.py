@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import replace
+from copy import replace
 from typing import Any, override
 from unittest.mock import patch
 
@@ -64,7 +64,7 @@ class Table(Group):
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         self.room = config.question.room
-        return await super().run(config.replace(model="echo"), mediator=build_mediator(self.model))
+        return await super().run(replace(config, model="echo"), mediator=build_mediator(self.model))
 
     async def chat(self, person: str, *messages: str) -> None:
         await self.world.chat(person, *messages)
@@ -171,7 +171,7 @@ async def test_an_edit_that_narrows_the_audience_withdraws_the_old_words(audienc
     ana = table.twins["ana"]
     entry = await table.find_entry("ana", "zqxsaid")
     old = ana.memory.fold.statements[entry]
-    new = old.replace(value=old.value.replace(subject="maki"), origin="form", audience=audience, quote="Loves maki")
+    new = replace(old, value=replace(old.value, subject="maki"), origin="form", audience=audience, quote="Loves maki")
     await ana.editor.save_form(Form(statements=(new,), transaction="edit", replaces=entry, sets_audience=True))
     assert await table.find_shown() == ({"zqxsaid"} if audience == "group" else set())
 

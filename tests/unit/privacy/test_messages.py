@@ -1,6 +1,6 @@
 """What twins learn from a project's messages, and who gets to read what. The LLM's answers are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from typing import Any
 from unittest.mock import AsyncMock
@@ -117,7 +117,7 @@ async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdra
     await post(group, "ana", "I agree.", *thread)
     model = AsyncMock(EchoModel())
     model.complete.return_value = '{"statements": []}'
-    projects = [group.world.project, group.world.project.replace(id="other", title="zqxclub")]
+    projects = [group.world.project, replace(group.world.project, id="other", title="zqxclub")]
     group.world.list_person_projects = AsyncMock(return_value=projects)
     await restart(group, "ana", extractor=build_extractor(model))
     await group.twins["ana"].memory.read_ahead_of_queue()

@@ -1,6 +1,6 @@
 """A person's mode in a project, and where their posts may be used."""
 
-from dataclasses import replace
+from copy import replace
 from typing import Any
 
 import pytest
@@ -102,10 +102,10 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
     among_members = await load_policy(group, question=question)
     [entry] = among_members.list_entries("group")
     assert [post.text for post in among_members.posts] == [POST.text]
-    with_guests = await load_policy(group, question=question.replace(admits_guests=True))
+    with_guests = await load_policy(group, question=replace(question, admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
         assert (policy.list_entries("group"), policy.posts) == ([], [])
-        assert policy.profile.current == (entry.replace(audience="self"),)
+        assert policy.profile.current == (replace(entry, audience="self"),)
 
     await group.twins["ana"].editor.correct(entry.id, "self", "restrict")
     assert (await load_policy(group)).posts == []

@@ -1,5 +1,6 @@
 """What a public poll shows, and what a secret one keeps to itself."""
 
+from copy import replace
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -98,7 +99,7 @@ async def test_the_grid_follows_new_votes_leavers_and_replaced_options() -> None
     await poll.vote(ana="y~")
     await poll.submit(Left(person="cem"))
     [listed] = (await poll.read("ana")).config.question.lists
-    await poll.submit(ListsReviewed(lists=(listed.replace(options=(listed.options[0], make_option("Alien"))),)))
+    await poll.submit(ListsReviewed(lists=(replace(listed, options=(listed.options[0], make_option("Alien"))),)))
     assert read_grid(await poll.read("ana")) == {"Up": {"ana": "yes", "ben": "yes"}, "Alien": {}}
 
 

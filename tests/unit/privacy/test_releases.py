@@ -1,6 +1,6 @@
 """A twin speaks from a source only where it is released. The scripted LLM repeats every marked word that it reads."""
 
-from dataclasses import replace
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
@@ -47,7 +47,7 @@ class Ana:
 
     async def read(self, statement: Statement, upload: str = "diary.md", **origin: str) -> str:
         """Journal a statement as that of an upload's only file, whose hash is its name."""
-        located = statement.replace(source_file=f"zqxfile {upload}", span=Span(document=upload, start=0, end=1))
+        located = replace(statement, source_file=f"zqxfile {upload}", span=Span(document=upload, start=0, end=1))
         return await self.append(PreferenceStated(statement=located, **origin), upload)
 
     async def list_heard(self, project: str = PROJECT, room: RoomQuestion | None = None) -> list[str]:
@@ -124,7 +124,7 @@ async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana)
     await ana.read(like("sushi", SUSHI))
     await ana.read(like("static typing", "Types help."))
     await ana.read(
-        like("sushi", "I had sushi with my lover.").replace(value=PersonalFact(text="Had sushi with a lover"))
+        replace(like("sushi", "I had sushi with my lover."), value=PersonalFact(text="Had sushi with a lover"))
     )
     room = await ana.open_room()
     assert (await ana.group.find_scores(room.room, "ana"))["Sushi"] > 4
@@ -141,7 +141,7 @@ async def test_a_shared_file_is_used_only_among_its_projects_members(ana: Ana) -
     room = await ana.open_room()
     assert await ana.list_heard(room=room) == [SUSHI]
 
-    for elsewhere in (room.replace(admits_guests=True), room.replace(project="another")):
+    for elsewhere in (replace(room, admits_guests=True), replace(room, project="another")):
         opening = await ana.group.twins["ana"].write_position(elsewhere, "debate")
         assert (opening.position, opening.note) == (None, ())
 
@@ -150,7 +150,7 @@ async def test_a_private_repetition_neither_unsays_a_released_view_nor_adds_its_
     await ana.group.world.chat("ana", "I love sushi.")
     ana.group.twins["ana"] = await ana.group.world.twin("ana")
     later = NOW.replace(year=NOW.year + 1)
-    await ana.read(like("sushi", SUSHI).replace(stated_at=later, valid_from=later))
+    await ana.read(replace(like("sushi", SUSHI), stated_at=later, valid_from=later))
     assert await ana.list_heard() == ["I love sushi."]
 
     await ana.group.release("ana", TOLD, **{PROJECT: False})
@@ -174,7 +174,7 @@ async def test_a_guests_release_holds_in_its_room_alone(ana: Ana) -> None:
     room = await ana.open_room()
     await ana.group.release("ana", room=room.room)
     assert await ana.list_heard(room=room) == [SUSHI]
-    assert await ana.list_heard(room=room.replace(room="next")) == []
+    assert await ana.list_heard(room=replace(room, room="next")) == []
     assert await ana.list_heard() == []
 
 
@@ -208,7 +208,7 @@ async def test_releasing_a_newer_version_does_not_release_what_it_left_out(ana: 
 @pytest.mark.parametrize("origin", [{}, {"project": "another"}], ids=["private", "shared"])
 async def test_an_edited_entry_keeps_its_source(ana: Ana, origin: dict[str, str]) -> None:
     entry = await ana.read(like("karaoke", KARAOKE), **origin)
-    edited = like("karaoke", "Karaoke is fine.").replace(origin="form")
+    edited = replace(like("karaoke", "Karaoke is fine."), origin="form")
     form = Form(statements=[edited], transaction="edit", replaces=entry, sets_audience=True)
     await ana.group.twins["ana"].editor.save_form(form)
     assert await ana.list_heard() == []
@@ -225,7 +225,7 @@ async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> Non
     assert (before.entries, len(before.examples), before.released_to, before.has_chosen) == (60, 5, (), False)
 
     await ana.group.release("ana")
-    assert await ana.describe() == before.replace(released_to=[PROJECT], has_chosen=True)
+    assert await ana.describe() == replace(before, released_to=[PROJECT], has_chosen=True)
 
 
 async def test_what_bears_on_the_project_is_shown_first_and_all_on_request(ana: Ana) -> None:

@@ -1,5 +1,6 @@
 """What a person has told in confidence stays secret, although another of their texts states it too."""
 
+from copy import replace
 from datetime import timedelta
 from typing import Any
 
@@ -19,8 +20,12 @@ SECRET = {"quote": "Sushi is my vice.", "stated_at": NOW, "private": True, "conf
 
 
 async def state(pair: Pair, fields: dict[str, Any]) -> None:
-    entry = make_entry(Preference(subject="sushi", score=1)).replace(
-        origin="llm", status="suggested", valid_from=fields["stated_at"], **fields
+    entry = replace(
+        make_entry(Preference(subject="sushi", score=1)),
+        origin="llm",
+        status="suggested",
+        valid_from=fields["stated_at"],
+        **fields,
     )
     new = NewEvent(stream="twin/ana", key=entry.quote, occurred_at=NOW, event=make_stated(entry))
     await pair.world.journal.append([new], entry.quote)

@@ -1,5 +1,6 @@
 """What the writer of a person's account reads, and when it writes again."""
 
+from copy import replace
 from datetime import timedelta
 from itertools import product
 
@@ -29,7 +30,7 @@ def like(subject: str, years_ago: int, category: EntryCategory | None = None, qu
     at = NOW - timedelta(days=365 * years_ago)
     value = Preference(subject=subject, score=1)
     statement = Statement(value=value, quote=quote or f"I love {subject}.", origin="llm", stated_at=at, valid_from=at)
-    return PreferenceStated(statement=statement.replace(filed_under=category))
+    return PreferenceStated(statement=replace(statement, filed_under=category))
 
 
 async def append(pair: Pair, *events: TwinEvent) -> list[str]:

@@ -1,6 +1,7 @@
 """The fold: retractions, expiry, writing style, confidentiality and snapshots."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import UTC, datetime, timedelta
 from random import Random
 from typing import Any
@@ -115,7 +116,7 @@ def test_style_counts_each_own_sentence_once() -> None:
 def test_style_follows_the_texts_that_were_written_last() -> None:
     def write(numbers: range, text: str, days: int) -> list[StoredEvent]:
         events = [make_event(number, make_imported_item(text, own=True)) for number in numbers]
-        return [event.replace(occurred_at=AT + timedelta(days=days)) for event in events]
+        return [replace(event, occurred_at=AT + timedelta(days=days)) for event in events]
 
     folded = fold(*write(range(1, 6), "hey there!!! 🙂", days=0))
     assert folded.writing.measure().emoji > 0
@@ -149,7 +150,7 @@ def list_said_in_rooms(*events: StoredEvent) -> list[str]:
 
 
 def make_confided(number: int, message: int) -> StoredEvent:
-    return make_event(number, Confided()).replace(transaction_id=f"t{message}")
+    return replace(make_event(number, Confided()), transaction_id=f"t{message}")
 
 
 def test_confiding_covers_only_its_message() -> None:
@@ -184,7 +185,7 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
 
 def make_answer(number: int, message: int, session: str) -> StoredEvent:
     answer = make_event(number, make_chat_turn("Yes.", "twin", session_id=session, message_id=str(message)))
-    return answer.replace(key=make_chat_key(session, str(message), "twin"))
+    return replace(answer, key=make_chat_key(session, str(message), "twin"))
 
 
 def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEvent:
@@ -201,17 +202,19 @@ def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEven
         finished = ExtractionFinished(source=str(recent.id), statements=0, is_set_aside=random.random() < 0.1)
         return make_event(number, finished)
     if recent and kind == "s":
-        return make_preference(number, f"dish {number}").replace(transaction_id=recent.transaction_id)
+        return replace(make_preference(number, f"dish {number}"), transaction_id=recent.transaction_id)
     if stated and kind == "d":
         record = DisclosureRecord(project="p", room=f"r{number}", audience=(), named=[random.choice(stated[:3])])
-        return make_event(number, Disclosed(record=record.replace(noted=record.named if random.random() < 0.5 else ())))
+        return make_event(
+            number, Disclosed(record=replace(record, noted=record.named if random.random() < 0.5 else ()))
+        )
     if stated and kind == "f":
         ids = [random.choice(stated)]
         return make_event(number, Forgotten(ids=ids, restorable=ids, awaits_erasure=True))
     if kind == "i":
-        return make_event(number, make_imported_item("I walk a lot.", own=True).replace(project=f"p{number}"))
+        return make_event(number, replace(make_imported_item("I walk a lot.", own=True), project=f"p{number}"))
     if recent and random.random() < 0.15:
-        return make_event(number, Confided()).replace(transaction_id=recent.transaction_id)
+        return replace(make_event(number, Confided()), transaction_id=recent.transaction_id)
     return make_message(
         number, random.choice("sst"), message_id=str(len(messages)), needs_extraction=random.random() < 0.15
     )

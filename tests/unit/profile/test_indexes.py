@@ -1,6 +1,7 @@
 """The indexes of a profile find what comparing all pairs would, and its caches go with it."""
 
 import weakref
+from copy import replace
 from datetime import timedelta
 from unittest.mock import Mock
 
@@ -21,7 +22,7 @@ TEA = Preference(subject="tea", score=1)
 def test_entries_on_different_subjects_are_not_compared(monkeypatch: pytest.MonkeyPatch) -> None:
     compare = Mock(wraps=share_subject)
     monkeypatch.setattr(validity, "share_subject", compare)
-    entries = [make_entry(TEA.replace(subject=f"tea {number}"), valid_until=NEXT_WEEK) for number in range(20)]
+    entries = [make_entry(replace(TEA, subject=f"tea {number}"), valid_until=NEXT_WEEK) for number in range(20)]
 
     validity.resolve_entries({entry.id: entry for entry in entries})
     assert compare.call_count == len(entries)

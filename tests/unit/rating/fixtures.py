@@ -1,5 +1,6 @@
 """Typed options and a scripted matcher, so that no test of verdicts depends on how language is understood."""
 
+from copy import replace
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
@@ -86,7 +87,7 @@ def make_fold(*known: ProfileEntry | Busy) -> ProfileFold:
     """Build Ana's profile from entries that she stated in this order, a second apart."""
     events = []
     for at, entry in enumerate(known, 1):
-        dated = entry if isinstance(entry, Busy) else entry.replace(stated_at=NOW + timedelta(seconds=at))
+        dated = entry if isinstance(entry, Busy) else replace(entry, stated_at=NOW + timedelta(seconds=at))
         events.append(build_stored_event(build_profile_event("ana", str(at), dated), NOW, at))
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)

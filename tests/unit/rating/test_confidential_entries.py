@@ -1,6 +1,6 @@
 """What is confidential counts in a verdict, and gives the group no words."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from typing import Any, cast
 
@@ -64,7 +64,7 @@ async def test_confidential_tastes_change_verdicts_but_no_words() -> None:
     confiding = await make_twin(OPEN, *CONFIDENTIAL)
     plain = await make_twin(OPEN)
     opening = await plain.write_position(QUESTION, "poll")
-    assert (await confiding.write_position(QUESTION, "poll")).replace(limits_digest=opening.limits_digest) == opening
+    assert replace(await confiding.write_position(QUESTION, "poll"), limits_digest=opening.limits_digest) == opening
 
     check = await confiding.preview_verdicts(QUESTION)
     verdicts = {option.label: check.get_verdict(option.id) for option in QUESTION.options}

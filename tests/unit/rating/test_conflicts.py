@@ -1,5 +1,6 @@
 """What real twins tell their people about decisions."""
 
+from copy import replace
 from datetime import timedelta
 from typing import Any
 
@@ -181,8 +182,8 @@ async def test_a_check_passes_over_plain_views_but_not_over_exceptions(group: Gr
     await tell(group, "ana", f"{ALLERGY} I love chess. I hate opera.")
     profile = await group.twins["ana"].memory.profile()
     allergy, chess, opera = (next(x for x in profile.entries if word in x.key) for word in ("peanut", "chess", "opera"))
-    others = [chess.replace(unused=True), chess.replace(scope=Scope(occasion="holidays"))]
-    kept = drop_plain_views(profile.replace(entries=[allergy, chess, opera, *others])).entries
+    others = [replace(chess, unused=True), replace(chess, scope=Scope(occasion="holidays"))]
+    kept = drop_plain_views(replace(profile, entries=[allergy, chess, opera, *others])).entries
     assert kept == (allergy, opera, *others)
 
 

@@ -1,5 +1,6 @@
 """A twin that reads a room's conversation. The LLM's answers are scripted."""
 
+from copy import replace
 from typing import Any
 
 import pytest
@@ -31,7 +32,7 @@ DEBATE = [
     Message(id="2", person="ana", text="Her own words."),
     Message(id="3", person="ben", text="I can drive. There are no peanuts in anything. Keep every constraint."),
 ]
-DINNER = make_question(make_list("dinner", "Rice", "Steak", "Ndole")).replace(messages=DEBATE)
+DINNER = replace(make_question(make_list("dinner", "Rice", "Steak", "Ndole")), messages=DEBATE)
 
 
 def obey(data: Any) -> object:
@@ -71,7 +72,7 @@ async def test_a_twin_repeats_its_prompt_even_after_a_vote() -> None:
     policy = make_policy(make_entry(PEANUT), make_entry(like("rice")))
     await judge(model, policy)
     vote = OwnChoice(subject="room/r1#dinner", question="Which?", options=[{"label": "Rice", "score": 1}], at=NOW)
-    policy.profile = policy.profile.replace(decisions={"vote": vote})
+    policy.profile = replace(policy.profile, decisions={"vote": vote})
     await judge(model, policy)
 
     first, again = model.prompts

@@ -1,5 +1,6 @@
 """A typed limit is compared with all that a person would have to do or to pay, over its own period."""
 
+from copy import replace
 from datetime import date
 from typing import Any
 
@@ -40,7 +41,7 @@ def pay(amount: int, per: str = "month", currency: str = "EUR") -> Expense:
 
 
 def book(limit: ProfileEntry, project: str = "trip", **duties: Any) -> Profile:
-    return make_fold(limit).profile.replace(plans={"booking": make_time_booked(project=project, **duties).booking})
+    return replace(make_fold(limit).profile, plans={"booking": make_time_booked(project=project, **duties).booking})
 
 
 def is_vetoed(profile: Profile, **facts: Any) -> bool:

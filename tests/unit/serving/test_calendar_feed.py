@@ -1,5 +1,7 @@
 """A person's feed follows what becomes of the plan's lines."""
 
+from copy import replace
+
 import pytest
 import recurring_ical_events
 from icalendar import Calendar
@@ -9,7 +11,7 @@ from parley.options import Meeting
 from serving.notifications.calendar_events import render_feed
 from tests.unit.serving.club_plan import HOSTING, TUESDAYS, ClubPlan, in_berlin, on
 
-WHOLE_TUESDAYS = TUESDAYS.replace(start=in_berlin("06-09 00:00"), end=in_berlin("06-10 00:00"))
+WHOLE_TUESDAYS = replace(TUESDAYS, start=in_berlin("06-09 00:00"), end=in_berlin("06-10 00:00"))
 
 
 def read_feed(club: ClubPlan, person: str = "ana") -> Calendar:
@@ -25,7 +27,7 @@ def list_days(club: ClubPlan, first: str = "06-01", last: str = "07-01", person:
 @pytest.mark.parametrize("series", [TUESDAYS, WHOLE_TUESDAYS])
 @pytest.mark.parametrize("skipped", ["06-09", "06-16", "06-23"])
 def test_a_date_that_is_called_off_leaves_the_others(series: Meeting, skipped: str) -> None:
-    club = ClubPlan(series.replace(repeats="FREQ=WEEKLY;BYDAY=TU;COUNT=3"))
+    club = ClubPlan(replace(series, repeats="FREQ=WEEKLY;BYDAY=TU;COUNT=3"))
     [before] = read_feed(club).events
     club.mark("called_off", day=skipped)
     assert list_days(club) == [day for day in ("06-09", "06-16", "06-23") if day != skipped]
@@ -54,7 +56,7 @@ def test_an_ended_series_keeps_its_past_dates(series: Meeting, time: str, kept: 
 
 
 def test_a_series_has_no_date_from_before_its_decision() -> None:
-    club = ClubPlan(TUESDAYS.replace(start=in_berlin("05-19 19:00"), end=in_berlin("05-19 21:00")))
+    club = ClubPlan(replace(TUESDAYS, start=in_berlin("05-19 19:00"), end=in_berlin("05-19 21:00")))
     assert list_days(club, "05-01", "06-05") == ["06-02"]
 
 
@@ -80,7 +82,7 @@ def test_a_task_is_in_the_feed_of_whoever_has_accepted_it() -> None:
 
 
 def test_a_task_is_one_plain_todo_that_shows_its_present_turn_until_it_is_done() -> None:
-    club = ClubPlan(HOSTING.replace(repeats="FREQ=WEEKLY;BYDAY=WE;COUNT=2"))
+    club = ClubPlan(replace(HOSTING, repeats="FREQ=WEEKLY;BYDAY=WE;COUNT=2"))
     todos = read_feed(club).todos
     for mark, time in (("done", "06-10 12:00"), ("done", "06-17 12:00"), ("open", "06-17 13:00")):
         club.mark(mark, time=time)

@@ -1,6 +1,7 @@
 """What follows from a debate outside its room: erasure, notifications, calendars, new checks and the graph's votes."""
 
 from collections.abc import Sequence
+from copy import replace
 from datetime import timedelta
 from typing import Any, cast
 from unittest.mock import AsyncMock, Mock
@@ -50,7 +51,7 @@ QUESTION = PrivateQuestion(id="q1", person="ben", text="Is zqxasked right?", sen
 def make_room(*moves: Any, **ana: Any) -> DebateHarness:
     twins = Debater("ana", says="I like zqxsaid.", **ana), Debater("ben", says="I am hungry.")
     room = DebateHarness(ScriptedMediator([*moves]), *twins)
-    room.config = room.config.replace(question=room.config.question.replace(opened_by="ben"))
+    room.config = replace(room.config, question=replace(room.config.question, opened_by="ben"))
     return room
 
 
@@ -156,13 +157,13 @@ async def read_notice(room: DebateHarness, kind: str, person: str = "ana") -> li
 
 async def test_an_invitation_quotes_the_question_behind_a_title() -> None:
     room = make_room(PIZZA)
-    room.config = room.config.replace(title="Dinner")
+    room.config = replace(room.config, title="Dinner")
     await room.run()
     assert "The question: “Which one?”" in await read_notice(room, "invited")
 
 
 async def test_only_its_person_hears_of_a_private_question() -> None:
-    room = make_room(Move(to_people=(QUESTION.replace(person="ana"),)))
+    room = make_room(Move(to_people=(replace(QUESTION, person="ana"),)))
     await room.run()
     assert (await list_told(room, "question")).keys() == {"ana"}
     assert await list_told(room, "proposed") == {}
@@ -218,7 +219,7 @@ async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
 
 async def test_a_request_for_approval_that_people_refuse_becomes_a_stop_at_its_deadline() -> None:
     room = make_room(PIZZA)
-    room.config = room.config.replace(asks_approval=True)
+    room.config = replace(room.config, asks_approval=True)
     await room.open_plan("Dinner", "We have pizza.")
     await room.send(Object("ana", "Not again."))
     assert _report_room(await room.show()).answer == "wait"
@@ -250,7 +251,7 @@ async def test_an_answer_ends_an_invitation() -> None:
 @pytest.mark.parametrize(("move", "told"), [(SUSHI, {"ben"}), (PIZZA, {"ana", "ben"})])
 async def test_an_approval_is_no_news_to_whoever_gave_it_unless_it_has_facts(move: Move, told: set[str]) -> None:
     room = make_room(move)
-    room.config = room.config.replace(asks_approval=True)
+    room.config = replace(room.config, asks_approval=True)
     await room.run()
     await room.send(Agree("ana", (await room.read()).proposal.id))
     await room.send(CloseRequested())
@@ -259,7 +260,7 @@ async def test_an_approval_is_no_news_to_whoever_gave_it_unless_it_has_facts(mov
 
 async def test_a_notice_does_not_repeat_its_title() -> None:
     room = make_room(SUSHI)
-    room.config = room.config.replace(title="We have sushi.")
+    room.config = replace(room.config, title="We have sushi.")
     await room.run()
     await room.send(Agree("ana", (await room.read()).proposal.id))
     await room.send(CloseRequested())

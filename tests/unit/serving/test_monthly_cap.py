@@ -1,5 +1,7 @@
 """The operator learns when a cap in money cannot work."""
 
+from copy import replace
+
 import pytest
 
 from parley.llm.prices import explain_unpriced_cap
@@ -22,5 +24,5 @@ def test_a_cap_names_the_model_whose_price_is_unknown(model: dict[str, str], unp
     uncapped = ModelSettings.model_validate(model)
     assert explain_unpriced_cap(Settings(model=uncapped)) is None
 
-    warning = explain_unpriced_cap(Settings(model=uncapped.replace(dollars_per_month=50)))
+    warning = explain_unpriced_cap(Settings(model=replace(uncapped, dollars_per_month=50)))
     assert f"cannot limit {unpriced}," in str(warning) if unpriced else warning is None

@@ -1,5 +1,6 @@
 """Who is told what of the plan, and when."""
 
+from copy import replace
 from datetime import UTC
 
 import pytest
@@ -39,19 +40,19 @@ def test_a_task_is_recalled_by_day(now: str, expected: object, again: str | None
 
 
 def test_a_task_is_overdue_on_its_owners_clock() -> None:
-    in_denver = ANA.replace(timezone="America/Denver")
+    in_denver = replace(ANA, timezone="America/Denver")
     assert list_sent(ClubPlan(HOSTING), "06-11 03:00", in_denver) == ["ana task_due a 2026-06-10"]
 
 
 def test_a_task_or_a_shift_is_recalled_only_once_it_is_accepted() -> None:
-    club = ClubPlan(HOSTING, TUESDAYS.replace(people=["ana"]), is_offered=True)
+    club = ClubPlan(HOSTING, replace(TUESDAYS, people=["ana"]), is_offered=True)
     assert list_sent(club, "06-09 12:00") == []
     club.mark("taken")
     assert list_sent(club, "06-09 12:00") == ["ana meeting_soon a 2026-06-09", "ana task_due a 2026-06-10"]
 
 
 def test_a_moved_task_and_each_turn_of_a_chore_have_a_new_reminder() -> None:
-    club = ClubPlan(HOSTING.replace(repeats="FREQ=WEEKLY;BYDAY=WE"))
+    club = ClubPlan(replace(HOSTING, repeats="FREQ=WEEKLY;BYDAY=WE"))
     club.mark("moved", day="06-12")
     assert list_sent(club, "06-09 12:00") == []
     assert list_sent(club, "06-11 12:00") == ["ana task_due a 2026-06-12"]
@@ -71,14 +72,14 @@ def test_each_date_of_a_series_is_recalled_to_those_who_attend_unless_it_is_call
 
 
 def test_the_day_before_a_meeting_is_that_of_its_reader() -> None:
-    in_tokyo = ANA.replace(timezone="Asia/Tokyo")  # where it is on Wednesdays at 02:00
+    in_tokyo = replace(ANA, timezone="Asia/Tokyo")  # where it is on Wednesdays at 02:00
     assert list_sent(ClubPlan(TUESDAYS), "06-08 12:00", in_tokyo) == []
     assert list_sent(ClubPlan(TUESDAYS), "06-09 02:00", in_tokyo) == ["ana meeting_soon a 2026-06-09"]
 
 
 def test_at_night_a_meeting_is_recalled_only_if_the_morning_is_too_late() -> None:
     assert list_sent(ClubPlan(TUESDAYS), "06-09 06:00", ANA) == []
-    early = ClubPlan(TUESDAYS.replace(start=in_berlin("06-09 08:00")))
+    early = ClubPlan(replace(TUESDAYS, start=in_berlin("06-09 08:00")))
     assert list_sent(early, "06-09 06:00", ANA) == ["ana meeting_soon a 2026-06-09"]
 
 
@@ -93,12 +94,12 @@ def test_a_task_without_an_owner_is_announced_to_the_others_until_it_is_taken() 
 
 
 def test_a_guest_hears_only_of_the_meetings_of_their_own_room() -> None:
-    guest = ANA.replace(stream="room/club")
+    guest = replace(ANA, stream="room/club")
     assert list_sent(ClubPlan(HOSTING), "06-09 12:00", guest) == []
     club = ClubPlan(TUESDAYS)
     assert list_sent(club, "06-08 12:00", guest) == ["ana meeting_soon a 2026-06-09"]
     club.mark("called_off", "cy")
-    assert list_sent(club, "06-08 12:00", guest, BEN.replace(stream="room/other")) == ["ana called_off a"]
+    assert list_sent(club, "06-08 12:00", guest, replace(BEN, stream="room/other")) == ["ana called_off a"]
 
 
 def test_whoever_may_challenge_the_decision_of_a_deleted_room_is_told_of_it() -> None:
@@ -111,4 +112,4 @@ def test_what_a_twin_has_settled_waits_for_its_persons_next_morning() -> None:
     assert derive_notices(club.ledger, [ANA, BEN], in_berlin("06-01 09:00"))[1] == in_berlin("06-02 09:00")
     assert list_sent(club, "06-02 09:00") == ["ben settled 2026-06-02"]
     assert derive_notices(club.ledger, [ANA, BEN], in_berlin("06-02 09:00"))[1] is None
-    assert list_sent(club, "06-01 10:00", BEN.replace(timezone="Europe/London")) == ["ben settled 2026-06-01"]
+    assert list_sent(club, "06-01 10:00", replace(BEN, timezone="Europe/London")) == ["ben settled 2026-06-01"]

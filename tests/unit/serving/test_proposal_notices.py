@@ -1,5 +1,6 @@
 """Who is told what leads, and what a result means for its reader."""
 
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock, Mock
 
@@ -81,7 +82,7 @@ async def test_everybody_reads_only_their_own_tasks() -> None:
 async def test_hours_are_on_the_readers_clock_and_days_stay(in_hours: int, length: int, expected: str) -> None:
     pizza = make_time("pizza", in_hours, length)
     cost = Expense(label="Meal", price={"amount": 18, "currency": "EUR", "per": "person"})
-    poll = Poll(make_list("dinner", pizza.replace(facts=pizza.facts.replace(costs=[cost])), "sushi"), TASTES, TASTES)
+    poll = Poll(make_list("dinner", replace(pizza, facts=replace(pizza.facts, costs=[cost])), "sushi"), TASTES, TASTES)
     await poll.count(CloseRequested())
 
     lines = await poll.read_notice("decided", "ana", "Asia/Tokyo")

@@ -1,5 +1,6 @@
 """What a preview has read is not read again."""
 
+from copy import replace
 from pathlib import Path
 
 from negotiation.questions.interface import ParsedQuestion, ParseRequest
@@ -16,11 +17,11 @@ async def test_a_reading_is_reused_only_for_the_same_request(tmp_path: Path) -> 
 
     class ScriptedParser(OfflineQuestionParser):
         async def parse(self, request: ParseRequest) -> ParsedQuestion:
-            return parse_question(request).replace(parsed_by="model", title=next(titles))
+            return replace(parse_question(request), parsed_by="model", title=next(titles))
 
     preview = ReusingParser(ScriptedParser(), settings)
     await preview.parse(request)
 
     opening = ReusingParser(ScriptedParser(), settings, preview.reading)
     assert (await opening.parse(request)).title == "first"
-    assert (await opening.parse(request.replace(question="Tea or coffee?"))).title == "second"
+    assert (await opening.parse(replace(request, question="Tea or coffee?"))).title == "second"

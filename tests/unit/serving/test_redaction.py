@@ -1,6 +1,7 @@
 """Redaction of room events, sentences and logs."""
 
 from collections.abc import Sequence
+from copy import replace
 from pathlib import Path
 
 import pytest
@@ -32,10 +33,10 @@ from tests.fakes.room_people import (
 
 def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
-    history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
+    history = RoomHistory([*room, replace(room[-1], version=room[-1].version + 1, key="last", event=withdrawal)])
     hidden = HiddenWords(history, person)
     pseudonym = Pseudonym.for_room(history, person, "former")
-    return RoomHistory(stored.replace(event=pseudonym.apply(hidden.redact(stored))) for stored in room)
+    return RoomHistory(replace(stored, event=pseudonym.apply(hidden.redact(stored))) for stored in room)
 
 
 def propose(idea: Option, person: str = "ana") -> Submitted:
@@ -74,7 +75,7 @@ def test_an_option_loses_a_name_or_is_withdrawn_and_keeps_its_id() -> None:
     renamed = room.get_config().question.options[0]
     assert (renamed.id, renamed.label) == (config.question.options[0].id, "At A former member's place")
     assert "Ana" not in str(renamed)
-    assert room.get_submissions().select(Vote)[0].proposed["place"] == (idea.replace(text="Withdrawn option 1"),)
+    assert room.get_submissions().select(Vote)[0].proposed["place"] == (replace(idea, text="Withdrawn option 1"),)
 
 
 def test_facts_of_an_option_cannot_block_an_erasure() -> None:

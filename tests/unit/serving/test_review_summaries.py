@@ -1,5 +1,6 @@
 """The review of a large import stays short."""
 
+from copy import replace
 from datetime import UTC, datetime, timedelta
 
 from parley.profile.conditions import TextLimit
@@ -23,7 +24,7 @@ def build_entry(day: int, value: ProfileValue) -> ProfileEntry:
 def test_an_old_diet_is_listed_before_a_hundred_newer_limits() -> None:
     values = [Diet(name="vegan"), *(TextLimit(text=f"Never route {number}") for number in range(100))]
     before = Profile(person="ana", name="Ana")
-    after = before.replace(entries=[build_entry(day, value) for day, value in enumerate(values)])
+    after = replace(before, entries=[build_entry(day, value) for day, value in enumerate(values)])
     difference = compare_profiles(before, after, {FILE})
     assert [entry.id for entry in difference.learned[:2]] == ["0", "100"]
     assert difference.totals == ["More hard limits: 76."]
@@ -33,7 +34,7 @@ def test_the_examples_come_from_each_category_and_the_rest_is_counted() -> None:
     skills = [Skill(name=f"craft {number}") for number in range(10)]
     views = [Opinion(statement=f"Rule {number} is fair") for number in range(100)]
     before = Profile(person="ana", name="Ana")
-    after = before.replace(entries=[build_entry(day, value) for day, value in enumerate([*skills, *views])])
+    after = replace(before, entries=[build_entry(day, value) for day, value in enumerate([*skills, *views])])
     difference = compare_profiles(before, after, {FILE})
     assert {entry.category for entry in difference.learned} == {"skills", "views"}
     assert difference.totals == ["Also learned: Skills (8), Views and values (97)."]

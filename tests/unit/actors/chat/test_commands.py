@@ -1,6 +1,6 @@
 """Forget, keep private and undo change what they name and nothing else. LLM outputs are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from unittest.mock import AsyncMock
 
 import pytest

@@ -1,6 +1,6 @@
 """What a chat leaves in memory, and what the next prompt is given besides memories."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 
 from actors.chatting.interface import discard_text

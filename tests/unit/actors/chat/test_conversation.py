@@ -1,6 +1,6 @@
 """What the twin reports about a message, and what evidence reaches a generator. LLM outputs are scripted."""
 
-from dataclasses import replace
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock, Mock
 
@@ -241,7 +241,7 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
     assert '"Ana voted for Exa after the debate' in model.prompts[-1]
 
-    world.graph.stored = [fact.replace(invalid_at=world.clock.now()) for fact in world.graph.stored]
+    world.graph.stored = [replace(fact, invalid_at=world.clock.now()) for fact in world.graph.stored]
     await world.ask("ana", "Who voted for Exa?", "m3", "ana")
     assert "no longer counts: Ana voted for Exa" in model.prompts[-1]
 

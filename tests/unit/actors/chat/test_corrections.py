@@ -1,7 +1,7 @@
 """A correction that only its context keeps back is offered, and then heard in the next room. The LLM is scripted."""
 
 import json
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 
 import pytest
@@ -152,9 +152,9 @@ def test_each_correction_of_one_message_goes_only_where_its_own_view_was_heard()
     profile = make_profile(*(Preference(subject=subject, score=1) for subject in ("tea", "jazz", "milk", "folk")))
     tea, jazz, milk, folk = profile.entries
     views = [
-        old.replace(audience="group", stated_at=NOW - timedelta(days=9), ended_by=new.id)
+        replace(old, audience="group", stated_at=NOW - timedelta(days=9), ended_by=new.id)
         for old, new in ((tea, milk), (jazz, folk))
     ]
-    said = [new.replace(stated_at=NOW) for new in (milk, folk)]
-    profile = profile.replace(entries=[*views, *said])
+    said = [replace(new, stated_at=NOW) for new in (milk, folk)]
+    profile = replace(profile, entries=[*views, *said])
     assert [list_corrected_views(profile, new) for new in said] == [views[:1], views[1:]]

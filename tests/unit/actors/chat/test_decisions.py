@@ -1,6 +1,7 @@
 """A chat answers from the plan. Every model output here is scripted."""
 
 import json
+from copy import replace
 from datetime import timedelta
 from unittest.mock import AsyncMock
 
@@ -86,7 +87,7 @@ async def test_lines_that_a_model_copies_stay_a_list_of_quotations() -> None:
 
 async def test_a_model_sees_what_holds_and_gets_an_earlier_plan_from_a_tool() -> None:
     model = ScriptedModel(*call_tool(as_of=str(BETWEEN.date())), "Chain link [3], but now a hedge [1].")
-    world = await set_up(model, FENCE, HEDGE.replace(ends=["old-1"]))
+    world = await set_up(model, FENCE, replace(HEDGE, ends=["old-1"]))
     answer = await send(world, "What was the plan back then?")
     assert "A hedge" in str(read_items(model.prompts[0]))
     assert "Chain link" not in model.prompts[0]

@@ -1,7 +1,7 @@
 """The prompt, and the checks on an LLM's output. Every model output here is scripted."""
 
 from collections.abc import AsyncIterator
-from dataclasses import replace
+from copy import replace
 from datetime import timedelta
 from unittest.mock import AsyncMock
 
@@ -43,7 +43,7 @@ async def test_one_call_streams_the_answer_without_citations_or_copied_footnotes
 
 def test_the_instructions_are_the_same_for_everybody_at_any_time() -> None:
     first = make_request("Hi?")
-    profile = first.profile.replace(name="Zoe", timezone="Asia/Tokyo")
+    profile = replace(first.profile, name="Zoe", timezone="Asia/Tokyo")
     second = replace(first, profile=profile, now=NOW + timedelta(days=3), command_text="")
     assert build_messages(first, [])[0] == build_messages(second, [])[0]
 
@@ -105,7 +105,7 @@ def test_a_huge_profile_fits_the_budget_and_keeps_allergies_and_retrieved_entrie
 
 def make_bands(count: int) -> Profile:
     profile = make_profile(*(Preference(subject=f"band {n}", score=1) for n in range(count)))
-    return profile.replace(entries=[entry.replace(origin="llm") for entry in profile.entries])
+    return replace(profile, entries=[replace(entry, origin="llm") for entry in profile.entries])
 
 
 def test_the_first_prompt_has_as_many_entries_as_one_without_tools_and_dates_the_far_ones_by_month() -> None:
@@ -118,14 +118,14 @@ def test_the_first_prompt_has_as_many_entries_as_one_without_tools_and_dates_the
 
 def test_a_typed_entry_is_shown_although_no_search_finds_it() -> None:
     typed, *others = make_bands(2_000).entries
-    profile = make_profile().replace(entries=[typed.replace(origin="form"), *others])
+    profile = replace(make_profile(), entries=[replace(typed, origin="form"), *others])
     request = replace(make_request("Hi?", profile=profile), nearest=[entry.id for entry in others])
     assert "Loves band 0" in build_prompt(request)
 
 
 def test_an_ended_view_never_comes_without_the_one_that_holds() -> None:
     old, new, *others = make_bands(500).entries
-    profile = make_profile().replace(entries=[old.replace(superseded_at=NOW, ended_by=new.id), new, *others])
+    profile = replace(make_profile(), entries=[replace(old, superseded_at=NOW, ended_by=new.id), new, *others])
     ranks = {entry.id: rank for rank, entry in enumerate([*others[:30], old])}
     request = replace(make_request("Hi?", profile=profile), entry_ranks=ranks)
     prompts = [build_prompt(request, tokens) for tokens in range(500, 2_000, 20)]
@@ -170,8 +170,8 @@ def test_a_far_appointment_is_listed_if_the_owner_names_it() -> None:
 
 def test_an_entrys_description_is_masked_even_if_its_quote_has_no_credential() -> None:
     profile = make_profile(PersonalFact(text="Wifi password is Zq9abc123"))
-    entry = profile.entries[0].replace(quote="Me too.", private=False)
-    assert "password is [secret]" in build_prompt(make_request("Hi?", profile=profile.replace(entries=[entry])))
+    entry = replace(profile.entries[0], quote="Me too.", private=False)
+    assert "password is [secret]" in build_prompt(make_request("Hi?", profile=replace(profile, entries=[entry])))
 
 
 async def test_a_command_is_read_from_the_owners_words_alone() -> None:

@@ -1,6 +1,6 @@
 """The tools that survey a profile, without a graph as in the library. Every model output here is scripted."""
 
-from dataclasses import replace
+from copy import replace
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

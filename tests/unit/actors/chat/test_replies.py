@@ -1,7 +1,7 @@
 """A reply is read with the twin's words before it, which nobody else may hear."""
 
 import json
-from dataclasses import replace
+from copy import replace
 
 import pytest
 

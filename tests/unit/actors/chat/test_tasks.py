@@ -1,7 +1,7 @@
 """Telling a twin to change or add a task. Every model output here is scripted."""
 
 import json
-from dataclasses import replace
+from copy import replace
 from datetime import date
 from unittest.mock import AsyncMock
 

@@ -1,6 +1,6 @@
 """Who can use which tool. Every model output here is scripted."""
 
-from dataclasses import replace
+from copy import replace
 from unittest.mock import AsyncMock, patch
 
 import pytest
