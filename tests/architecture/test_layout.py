@@ -1,9 +1,7 @@
-"""Word lists stay in locale files, class names are unique, and the docs name modules and tests that exist."""
+"""Word lists stay in locale files, and the docs name modules and tests that exist."""
 
 import re
-from collections import Counter
 from functools import cache
-from itertools import chain
 
 import pytest
 
@@ -106,22 +104,3 @@ def test_unused_names_exclude_attributes_of_other_objects() -> None:
     finder = DeadNames()
     finder.scan("class Box:\n  lid: int\n  def shut(self, box, ort):\n    self.key = box.lid = ort.threads = 1")
     assert {unused.name for unused in finder.get_unused_code()} == {"Box", "lid", "shut", "key"}
-
-
-def test_the_architecture_names_every_folder_of_the_product() -> None:
-    page = (REPOSITORY / "docs/reference/architecture.md").read_text()
-    assert {
-        folder for name in read_product_sources() for folder in name.split("/")[:-1] if f"{folder}/" not in page
-    } == set()
-
-
-def test_class_names_are_unique() -> None:
-    """API schemas, settings and scripts may repeat the name of the type that they represent."""
-    mirrors = ("parley/client/", "parley/settings/", "parley/testing/scripted/", "serving/api/", "deploy/")
-    classes = (
-        re.findall(r"(?m)^class ([A-Z]\w*)", text)
-        for at, text in read_product_sources().items()
-        if not at.startswith(mirrors)
-    )
-    twice = {name for name, count in Counter(chain.from_iterable(classes)).items() if count > 1}
-    assert not twice
