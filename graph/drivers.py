@@ -222,7 +222,8 @@ def _create_pool(socket_or_url: str, connections: int) -> redis.asyncio.Connecti
     common: dict[str, Any] = {
         "decode_responses": True,
         "max_connections": connections,
-        "socket_timeout": None,  # queries may be slow; `LivenessMonitor` detects a hung server
+        # By default, redis-py 8 sends a command again after 5 s without an answer, so a slow write would be repeated.
+        "socket_timeout": None,  # `LivenessMonitor` detects a hung server
     }
     if socket_or_url.startswith("/"):
         unix = redis.asyncio.UnixDomainSocketConnection

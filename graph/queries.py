@@ -92,7 +92,7 @@ DETACH DELETE n
 """
 """A node without facts would still reveal what was deleted. One is loose if it has lost a fact, or awaits its first.
 
-Without `collect`, FalkorDB filters before it removes the mark (findings/falkordb-later-filter-skips-writes.sh).
+Without `collect`, FalkorDB applies the later WHERE before the REMOVE, so the nodes that stay would keep their mark.
 """
 
 DELETE_ENTITY = "MATCH (n:Entity {uuid: $id}) DETACH DELETE n"

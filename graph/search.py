@@ -3,8 +3,8 @@
 `Graphiti.search` returns every candidate with its vector, needs another round trip for the nodes of an edge, and leaves
 ties in storage order. These queries return what Parley reads, in an order that depends only on the graph's contents.
 
-The full-text index finds matches but does not score them, because FalkorDB's scores change with every update
-(findings/falkordb-update-lowers-text-score.sh). Instead, a word with n matches gives each of them 1 / sqrt(n).
+The full-text index finds matches but does not score them: FalkorDB lowers an edge's score whenever it is updated, even
+in a property that is not indexed. Instead, a word with n matches gives each of them 1 / sqrt(n).
 """
 
 import re

@@ -110,7 +110,10 @@ class RayActor[T]:
         getattr(self._handle or self._connect(), method.__name__).remote(*args, **kwargs)
 
     async def kill(self) -> None:
-        """End the actor. That also frees the name of a dead one (findings/ray-keeps-the-name-of-a-dead-actor.sh)."""
+        """End the actor, or free the name of a dead one.
+
+        In Ray 2.60, `get_if_exists` keeps returning a dead actor that was not detached, until it is killed.
+        """
         import ray
 
         if self._last_handle:
@@ -160,8 +163,8 @@ def list_nodes() -> dict[str, float]:
 def place_on_node(node: str, *, may_move: bool) -> dict[str, Any]:
     """Return the options that start an actor on the node with this ID.
 
-    Ray ignores the strategy of an actor that needs no resources (findings/ray-places-free-actors-at-random.sh), so
-    one byte of memory is requested.
+    Ray 2.60 puts an actor that needs no resources on a random node, whatever its strategy. So one byte of memory is
+    requested.
 
     Args:
         may_move: If the node is dead, use another one. Otherwise calls raise `ActorUnavailable`.

@@ -27,7 +27,7 @@ from memory import embedded_postgres
 from memory.encoders.embedding import LocalEmbedder
 from parley.testing.endpoint import EndpointResponse, LocalEndpoint
 
-# Its search by date needs this dateparser: findings/hindsight-loses-dates-with-a-new-dateparser.sh
+# Hindsight calls an internal function that dateparser 1.5 has changed. With that version, it skips its search by date.
 _HINDSIGHT = ("hindsight-api-slim==1.1.0", "dateparser==1.4.3")
 _BANK = f"/v1/default/banks/{OWNER_ID}"
 _CHUNK_CHARS = 1_000  # The embedder reads no further. Hindsight's default is 3,000.

@@ -141,7 +141,8 @@ class Mem0Store:
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
-        Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
+        Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself,
+        since Mem0's keyword score on pgvector is 0 unless every word of the query matches.
         """
         query = query.strip()
         if not query or limit < 1:

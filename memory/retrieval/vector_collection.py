@@ -66,7 +66,7 @@ CREATE INDEX IF NOT EXISTS memory_text_lemmatized_idx
     ON memory USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
 ALTER INDEX memory_text_lemmatized_idx ALTER COLUMN 1 SET STATISTICS 0;
 
--- Both casts are those of Mem0's filter: see findings/mem0-range-filter-skips-a-numeric-index.sh.
+-- Mem0's range filter casts to numeric and binds a float, so Postgres uses only an index that has both casts.
 CREATE INDEX IF NOT EXISTS memory_expiry ON memory (((payload->>'expires_epoch')::numeric::float8));
 """
 

@@ -53,6 +53,7 @@ class GroupChat:
         for agent, people in self._twins.items():
             agent.turn = partial(running.take, start, [turns[person] for person in people if person in turns])
 
+        # After a run that is cancelled during a turn, AutoGen 0.7 ends the team's next run early, even after `reset`.
         run = asyncio.create_task(self._team.run())
         try:
             await asyncio.shield(run)

@@ -259,8 +259,8 @@ class Statement(Value):
     def restrict(self, audience: Audience) -> Statement:
         """Return a copy whose audience is no wider than this one.
 
-        A wording for the group may give the reason, so code's wording takes its place. That may have the free text of
-        a limit which an LLM found fit for the group, since an LLM writes no reason there.
+        If the group loses the entry, its wording, which may reveal the reason, is replaced with a template. A limit
+        that an LLM worded for the group keeps its free text instead, since an LLM writes no reason there.
         """
         if self.audience != "group" or audience == "group":
             return replace(self, audience=min(self.audience, audience, key=get_args(Audience).index))
@@ -446,8 +446,8 @@ class Profile(Value):
     def __getstate__(self) -> dict[str, Any]:
         """Return the state to pickle, with a copy of the attributes.
 
-        Ray pickles a result in another thread, and fails if a cached property adds an attribute meanwhile:
-        findings/ray-pickles-a-result-while-its-actor-goes-on.sh.
+        Ray pickles an async actor's result in another thread, while the actor serves its next call. If that call fills
+        a cached property, pickling the original fails with "dictionary changed size during iteration".
         """
         return super().__getstate__() | {"__dict__": vars(self).copy()}
 

@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 
 _SPACY_MODEL = "en_core_web_sm"
 _SPACY_MODEL_VERSION = "3.8.0"
-_SLOW_OPTIMISERS = ["SkipLayerNormFusion"]  # findings/onnxruntime-skip-layer-norm-fusion-is-slower.sh
+_SLOW_OPTIMISERS = ["SkipLayerNormFusion"]
+"""On a CPU, onnxruntime 1.32 takes several times as long for this fusion as for the two operators that it replaces."""
 
 
 @dataclass(frozen=True)
@@ -118,7 +119,7 @@ def open_onnx_session(path: Path) -> InferenceSession:
     Raises:
         RetrievalError: The file is missing or damaged.
     """
-    # Imported after parley.settings has turned telemetry off: findings/onnxruntime-linux-keeps-telemetry.sh
+    # The import alone stores a device ID for telemetry, unless parley.settings has set ORT_DISABLE_TELEMETRY before.
     import onnxruntime
 
     options = onnxruntime.SessionOptions()

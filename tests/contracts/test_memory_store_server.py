@@ -47,7 +47,7 @@ async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> N
 
 
 async def test_stopped_server_restarts_although_mem0_hid_the_lost_connection(isolated_postgres: Path) -> None:
-    """Mem0's keyword search returns None on any error: see findings/mem0-search-hides-a-lost-connection.sh."""
+    """Mem0's keyword search returns None on any error, so its caller never learns of a lost connection."""
 
     def source() -> str:
         return embedded_postgres.start_or_join(isolated_postgres)

@@ -166,8 +166,8 @@ def _drop_exclusions(event: Any, overridden: Sequence[date]) -> None:
 def _split_exceptions(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[tuple[str, datetime]]]:
     """Separate the exceptions from normalised series that recur several times a day.
 
-    recurring-ical-events would remove a second occurrence there
-    (findings/recurring-ical-events-one-exdate-takes-two.sh).
+    recurring-ical-events 3.8 matches an exception by both its UTC time and its local time. So it would also remove a
+    second occurrence, if the two are as far apart as their zone is from UTC.
 
     Returns:
         The remaining events, the overrides, and the (UID, start) pairs to exclude.

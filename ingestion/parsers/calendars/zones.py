@@ -27,6 +27,9 @@ class ZoneResolver:
 
     The IANA database wins, because definitions in files are often outdated or partial. The file's definition is used if
     the name is not a place or the offsets never agree: Google's "Europe/lisbon" is an hour ahead of "Europe/Lisbon".
+
+    icalendar's own lookup is not used. It keeps the first definition of a name for the whole process, so one file's
+    "Customized Time Zone" would apply to every later file.
     """
 
     def __init__(self, definitions: Iterable[str], year: int) -> None:

@@ -190,7 +190,10 @@ def _simplify_tree(tree: Any) -> None:
 
 
 def _list_side_notes(tree: Any, main_text: str, title: str) -> list[str]:
-    """Simplify `tree` in place, and list its paragraphs that are neither title nor main text."""
+    """Simplify `tree` in place, and list its paragraphs that are neither title nor main text.
+
+    trafilatura drops a callout in a <figure> or an <aside>, even with `favor_recall`.
+    """
     _simplify_tree(tree)
     # trafilatura marks quotations only in the main text.
     outermost = [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]

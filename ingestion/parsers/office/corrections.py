@@ -47,10 +47,12 @@ _ON = "not(@w:val='0' or @w:val='false' or @w:val='off' or @val='0' or @val='fal
 _HIDDEN = "@hidden='1' or @hidden='true'"
 _LEFT_OUT = {
     "Tracked deletions": "//w:del[*] | //w:moveFrom[*] | //w:tr[w:trPr/w:del] | //text:deletion",
+    # anydoc would splice an ODT file's comment into the sentence that it is attached to.
     "Comments": "//w:comment | //x:comment | //p:cm | //office:annotation",
     "Page headers and footers": "(//w:hdr | //w:ftr | //office:master-styles/*[//office:text]/*)[normalize-space()]",
     "Placeholders of empty fields": f"//w:sdt[w:sdtPr[w:showingPlcHdr[{_ON}]][not(*[local-name()='checkbox'])]]"
     " | //text:placeholder | //*[@*[local-name()='showing-place-holder']='true']",
+    # anydoc would read the hidden sheets of an ODS file.
     "Hidden sheets": "//x:sheet[@state != 'visible']"
     " | //table:table[@table:style-name = //style:style[*/@table:display='false']/@style:name]",
     "Hidden rows": f"//x:row[{_HIDDEN}][x:c/*] | //table:table-row[@table:visibility='collapse']",

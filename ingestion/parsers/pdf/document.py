@@ -1,6 +1,7 @@
 """Read a PDF with PDFium. Runs in the sandbox, on one thread, as PDFium requires.
 
 The text comes in the order in which the file has it, which in real files is the order of reading, also in columns.
+pypdf 7.1 would drop the spaces between Hebrew words, and join the cells of a row that are drawn from right to left.
 pypdf and pdfplumber are imported only for the files that need them: either import takes longer than reading a CV.
 """
 
