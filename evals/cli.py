@@ -334,21 +334,6 @@ def company(
 
 
 @register
-def corrections(
-    data: Annotated[Path | None, Option(help="The cases, as YAML. Default: the bundled ones.")] = None,
-    records: Annotated[Path, Option(help="Keeps the twins' words and LLM responses.")] = Path("out/corrections"),
-    role: Roles = None,
-) -> Benchmark:
-    """Correct twins' guesses, and judge their positions on related questions in later rooms. It needs an LLM.
-
-    The roles are files, twins, sealed, mediator and judge.
-    """
-    from evals.corrections import CASES, runner
-
-    return Benchmark(runner.run, data or CASES, options={"records": records, "roles": role or []})
-
-
-@register
 def delegation(
     data: Annotated[
         Path | None,
@@ -372,21 +357,6 @@ def delegation(
 
     options = {"statements": statements, "records": records, "roles": role or []}
     return Benchmark(runner.run, data or TEAMS, print_by_metric, options)
-
-
-@register
-def amendments(
-    data: Annotated[Path | None, Option(help="The team and its questions, as YAML. Default: the bundled one.")] = None,
-    records: Annotated[Path, Option(help="Keeps the decisions, the plan and its faults.")] = Path("out/amendments"),
-    role: Roles = None,
-) -> Benchmark:
-    """Make linked decisions that amend each other, and count the contradictions in the plan. It needs an LLM.
-
-    The only role is judge.
-    """
-    from evals.amendments import TEAM, runner
-
-    return Benchmark(runner.run, data or TEAM, options={"records": records, "roles": role or []})
 
 
 @register
@@ -548,7 +518,7 @@ def lifetime(
 ) -> Benchmark:
     """Grow a twin to 100,000 messages made from REALTALK's, and time its searches and another person's chat.
 
-    --baseline takes 0.5.0. --limit sets the number of questions after each stage (60). A slow LLM takes 0.6 s a call.
+    --limit sets the number of questions after each stage (60). A slow LLM takes 0.6 s a call.
     """
     from evals.history.lifetime import STAGES, run
     from evals.history.peers import print_result
