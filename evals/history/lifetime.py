@@ -26,7 +26,7 @@ _WAKINGS = 5
 _CHATS_FOR_CPU = 30
 _SLOW_CHATS = 10
 _SLOW_LLM_S = 0.6
-_IDLE_S = 10  # Stands for an hour. The idle timer of 0.5.0 is set just below it, and later versions have none.
+_IDLE_S = 10  # Stands for an hour.
 _USUAL_CHATS = 15
 _PAUSE_S = 2
 _OTHERS = ("sam", "kim")
@@ -38,14 +38,14 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
     own = _measure(bench, "parley", None)
     report: dict[str, Figures] = {f"parley {size}": {**figures} for size, figures in own.items()}
     if checkout := bench.options["baseline"]:
-        for size, figures in _measure(bench, "baseline", checkout, RAY__TWIN_IDLE_S=str(_IDLE_S - 1)).items():
+        for size, figures in _measure(bench, "baseline", checkout).items():
             report[f"baseline {size}"] = {**figures}
             shared = figures.keys() & own.get(size, {}).keys()
             report[f"ratio {size}"] = {name: compute_ratio(own[size][name], figures[name]) for name in shared}
     return report, {}
 
 
-def _measure(bench: Bench, name: str, checkout: Path | None, **settings: str) -> dict[int, dict[str, float]]:
+def _measure(bench: Bench, name: str, checkout: Path | None) -> dict[int, dict[str, float]]:
     """Import and measure each stage. A kept state skips those that it has outgrown."""
     rng = random.Random(bench.seed)
     chats, questions = load_realtalk(bench.data)
@@ -56,7 +56,7 @@ def _measure(bench: Bench, name: str, checkout: Path | None, **settings: str) ->
 
     report: dict[int, dict[str, float]] = {}
     kept_state = bench.options["state"] and bench.options["state"] / name
-    with scripted_server(checkout, kept_state, RAY__TWINS_PER_ACTOR=str(len(_OTHERS)), **settings) as scripted:
+    with scripted_server(checkout, kept_state, RAY__TWINS_PER_ACTOR=str(len(_OTHERS))) as scripted:
         for person in _OTHERS:
             scripted.server.call("PUT", f"/people/{person}", json={"name": person.title()})
             scripted.chat(person, next(small_talk))

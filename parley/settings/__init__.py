@@ -47,14 +47,7 @@ BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Pat
 PROVIDER_FIELDS = ("openai_api_key", "openai_base_url", "anthropic_api_key", "gemini_api_key")
 _BOT_PREFIX = "PARLEY_BOT__"
 _CONNECTOR_PREFIX = "PARLEY_CONNECTORS__"
-_FORMER_CONNECTOR_GROUPS = {  # The kinds of source that each group of 0.6.0 applied to.
-    "PARLEY_CALENDARS": ("ICAL", "CALDAV"),
-    "PARLEY_GOOGLE": ("GOOGLE_CALENDAR",),
-    "PARLEY_TELEGRAM": ("TELEGRAM",),
-    "PARLEY_TWITTER": ("TWITTER",),
-    "PARLEY_WEBSITE": ("WEBSITE",),
-}
-_NOT_SETTINGS = ("PARLEY_ENV_FILE", "PARLEY_TEST_", "PARLEY_RAY__TWIN_IDLE_S")  # The last was one in 0.5.0.
+_NOT_SETTINGS = ("PARLEY_ENV_FILE", "PARLEY_TEST_")
 
 # Vendors read these when they are imported, so they are set by importing this module, before any vendor.
 VENDOR_ENVIRONMENT = {
@@ -356,8 +349,8 @@ def _reject_unknown_names() -> None:
     for name, value in given.items():
         if not value or name.upper() in known or not _is_meant_as_setting(name.upper()):
             continue
-        if name.upper().startswith((_BOT_PREFIX, _CONNECTOR_PREFIX, *_FORMER_CONNECTOR_GROUPS)):
-            advice = _correct_plugin_setting(name.upper(), given)
+        if name.upper().startswith((_BOT_PREFIX, _CONNECTOR_PREFIX)):
+            advice = _correct_plugin_setting(name.upper())
         else:
             closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
             advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
@@ -368,7 +361,7 @@ def _reject_unknown_names() -> None:
         raise ValueError("Invalid settings:\n" + "\n".join(problems))
 
 
-def _correct_plugin_setting(name: str, given: dict[str, str | None]) -> str:
+def _correct_plugin_setting(name: str) -> str:
     """Say how to correct the name of a chat service's or a connector's variable, or return "" if it is well-formed.
 
     The plug-in need not be installed, so that a server still starts after it has lost one. `parley doctor` checks that,
@@ -377,14 +370,6 @@ def _correct_plugin_setting(name: str, given: dict[str, str | None]) -> str:
     match name.split("__"):
         case ["PARLEY_BOT" | "PARLEY_CONNECTORS", _, _]:
             return ""
-        case ["PARLEY_BOT", "SERVICE"]:  # This and the next two cases are the names of 0.6.0.
-            return "Remove it: the service is now part of the other names."
-        case ["PARLEY_BOT", "TOKEN" | "URL" | "ADMINS" as field]:
-            service = given.get(f"{_BOT_PREFIX}SERVICE") or "telegram"
-            return f"Rename it to {_BOT_PREFIX}{service.upper()}__{field}."
-        case [group, field] if group in _FORMER_CONNECTOR_GROUPS:
-            names = [f"{_CONNECTOR_PREFIX}{kind}__{field}" for kind in _FORMER_CONNECTOR_GROUPS[group]]
-            return f"Rename it to {' and '.join(names)}."
         case _:
             return f"Use {_BOT_PREFIX}<SERVICE>__<FIELD> or {_CONNECTOR_PREFIX}<KIND>__<FIELD>."
 

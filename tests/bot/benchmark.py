@@ -1,7 +1,7 @@
 """Measure one decision of five members on a real Synapse with its default rate limits, and an instant, scripted LLM.
 
-Run `python -m tests.bot.benchmark [CHECKOUT]`. Another checkout, with its `.venv`, is measured in the same run. Its
-rooms are not encrypted, since 0.5.0 refuses those.
+Run `python -m tests.bot.benchmark [CHECKOUT]`. Another checkout of 0.7.0 or later, with its `.venv`, is measured in the
+same run.
 """
 
 import json
@@ -24,10 +24,7 @@ _REFILL_S = 50
 # Each checkout runs its own scripted LLM, since the schemas of the answers change.
 _RUN_LLM = """
 import json, sys
-try:
-    from parley.testing import Move, Scenario, ScriptedEndpoint
-except ImportError:  # 0.6.0 or earlier
-    from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from parley.testing import Move, Scenario, ScriptedEndpoint
 with ScriptedEndpoint() as llm:
     llm.play(Scenario(moves=[Move("Karaoke")]))
     print(json.dumps(llm.environment), flush=True)
@@ -58,14 +55,14 @@ def _count_when_quiet(network: MatrixNetwork) -> int:
     return count
 
 
-def _set_up_group(members: list[ChatUser], checkout: Path | None) -> str:
+def _set_up_group(members: list[ChatUser]) -> str:
     owner, *others = members
     group = owner.create_group("Club", others)
     owner.say(group, "/link")
     for member in members:
         member.tap(_see(member, group, "", "Join"), "Join")
         direct = member.follow_invitation()
-        offer = _see(member, direct, "Everybody in the group reads", "Speak for me" if checkout is None else "Join")
+        offer = _see(member, direct, "Everybody in the group reads", "Speak for me")
         member.tap(offer, offer.buttons[0])
         _see(member, direct, "You have joined")
         print("a member has joined", file=sys.stderr)
@@ -97,17 +94,17 @@ def measure(checkout: Path | None) -> DecisionCost:
     """Measure another checkout, or this one."""
     with (
         TemporaryDirectory() as folder,
-        run_matrix(Path(folder), is_encrypted=checkout is None, is_limited=True) as network,
+        run_matrix(Path(folder), is_limited=True) as network,
         Popen([sys.executable, "-c", _RUN_LLM], cwd=checkout, stdin=PIPE, stdout=PIPE) as llm,
     ):
         assert llm.stdout
         endpoint = json.loads(llm.stdout.readline())
         members: list[ChatUser] = [network.add_user(name) for name in _MEMBERS]
         fields = network.settings | {"admins": members[0].id}
-        prefix = "BOT__" if checkout else f"BOT__{fields.pop('service')}__"  # Earlier versions had one service.
+        prefix = f"BOT__{fields.pop('service')}__"
         settings = {f"{prefix}{name}".upper(): value for name, value in fields.items()}
         with temporary_server(settings, endpoint=endpoint, checkout=checkout):
-            return _decide(network, members, _set_up_group(members, checkout))
+            return _decide(network, members, _set_up_group(members))
 
 
 def main() -> None:

@@ -56,9 +56,8 @@ class MatrixUser:
             self.call(client.keys_query())
 
     def create_room(self, **options: Any) -> str:
-        """Create a room with nio's options and invite the bot, without waiting for it."""
-        if self._network.is_encrypted:
-            options.setdefault("initial_state", [nio.EnableEncryptionBuilder().as_dict()])
+        """Create a room with nio's options, by default encrypted, and invite the bot, without waiting for it."""
+        options.setdefault("initial_state", [nio.EnableEncryptionBuilder().as_dict()])
         return self.call(self.client.room_create(invite=[self._network.bot], **options)).room_id
 
     def add_member(self, chat: str, other: ChatUser) -> None:
@@ -206,8 +205,7 @@ class MatrixNetwork:
     reports_deletions = True
     has_threads = False
 
-    def __init__(self, url: str, folder: Path, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
-        self.is_encrypted = is_encrypted
+    def __init__(self, url: str, folder: Path, stack: ExitStack, *, is_limited: bool) -> None:
         self._url = url
         self._folder = folder
         self._stack = stack
@@ -331,11 +329,10 @@ def _build_config(port: int) -> _Json:
 
 
 @contextmanager
-def run_matrix(folder: Path, *, is_encrypted: bool = True, is_limited: bool = False) -> Generator[MatrixNetwork]:
+def run_matrix(folder: Path, *, is_limited: bool = False) -> Generator[MatrixNetwork]:
     """Start Synapse with an account for the bot. Its log is `synapse.log` in the folder.
 
     Args:
-        is_encrypted: People encrypt the rooms that they create.
         is_limited: The bot has Synapse's default rate limits. People have none, since a test types faster than they do.
     """
     command = [_install_synapse(), "-I", "-m", "synapse.app.homeserver", "-c", "synapse.yaml"]
@@ -355,4 +352,4 @@ def run_matrix(folder: Path, *, is_encrypted: bool = True, is_limited: bool = Fa
                 return connection.connect_ex(("127.0.0.1", port)) == 0 or None
 
         wait_until(probe, "Synapse", _PAUSE_S, PATIENCE_S)
-        yield MatrixNetwork(url, folder, stack, is_encrypted=is_encrypted, is_limited=is_limited)
+        yield MatrixNetwork(url, folder, stack, is_limited=is_limited)

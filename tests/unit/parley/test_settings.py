@@ -15,8 +15,7 @@ from parley.settings.groups import FAST_MODELS, STRONG_MODELS
     ("name", "advice"),
     [
         ("PARLEY_SHRE", "Did you mean PARLEY_SHARE"),
-        ("PARLEY_GOOGLE__CLIENT_ID", "Rename it to PARLEY_CONNECTORS__GOOGLE_CALENDAR__CLIENT_ID"),
-        ("PARLEY_CALENDARS__NETWORKS", "CONNECTORS__ICAL__NETWORKS and PARLEY_CONNECTORS__CALDAV__NETWORKS"),
+        ("PARLEY_RAY__IDLE_S", "See .env.example"),
         ("PARLEY_CONNECTORS__NETWORKS", "or PARLEY_CONNECTORS__<KIND>__<FIELD>"),
         ("PARLEY_AUTH_ISSUER", "Did you mean PARLEY_AUTH__ISSUER"),
         ("PARLEY_LIMITS__ROOMS", "See .env.example"),
@@ -35,12 +34,6 @@ def test_an_unknown_name_is_refused_without_its_value(
     with pytest.raises(ValueError, match=f"{name}: .*{advice}") as raised:
         load_settings()
     assert "a-secret" not in str(raised.value)
-
-
-def test_the_idle_time_of_an_earlier_version_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("PARLEY_RAY__TWIN_IDLE_S", "900")
-    monkeypatch.setenv("PARLEY_RAY__TWIN_MEMORY_MB", "300")
-    assert load_settings().ray.twin_memory_mb == 300
 
 
 def test_service_variables_of_kubernetes_are_no_typos(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -71,16 +64,3 @@ def test_the_bots_values_stay_as_written_and_are_never_shown(monkeypatch: pytest
     assert settings.bot == {"telegram": {"admins": SecretStr("1234567"), "token": SecretStr('["a-Secret"]')}}
     assert "a-Secret" not in f"{settings!r} {settings.model_dump()} {settings.model_dump_json()}"
     assert hash(settings) == hash(load_settings())
-
-
-@pytest.mark.parametrize(("line", "service"), [("", "TELEGRAM"), ("PARLEY_BOT__SERVICE=matrix", "MATRIX")])
-def test_the_bots_names_of_an_earlier_version_are_refused_with_their_new_ones(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, line: str, service: str
-) -> None:
-    fields = ("TOKEN", "URL", "ADMINS")
-    (tmp_path / ".env").write_text("\n".join([line, *(f"PARLEY_BOT__{field}=x" for field in fields)]))
-    monkeypatch.setenv("PARLEY_ENV_FILE", str(tmp_path / ".env"))
-    with pytest.raises(ValueError, match="Invalid settings") as raised:
-        load_settings()
-    assert all(f"Rename it to PARLEY_BOT__{service}__{field}." in str(raised.value) for field in fields)
-    assert ("Remove it" in str(raised.value)) == bool(line)
