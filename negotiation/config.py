@@ -69,7 +69,7 @@ class RoomRequest(RoomTerms):
     @property
     @override
     def asks_to_wait(self) -> bool:
-        """Whether the terms ask for it, or the room is to change the plan, which twins never do alone."""
+        """Whether the room waits for people: on request, or if it changes the plan, which twins never do alone."""
         return super().asks_to_wait or bool(self.ends)
 
 

@@ -126,9 +126,7 @@ class YourPart(_Shown):
 
     response: PersonResponse = Field(description="Your answer, if it still holds. Your twin gives none.")
     is_asked_again: bool = Field(description="You have answered before, but the proposal or the options have changed.")
-    for_you: list[str] = Field(
-        description="What the result or what leads means for you: your tasks, meetings and costs."
-    )
+    for_you: list[str] = Field(description="Your tasks, meetings and costs in the winning or leading option.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")

@@ -3182,7 +3182,7 @@ class YourPart(Model):
     is_asked_again: bool
     """You have answered before, but the proposal or the options have changed."""
     for_you: list[str]
-    """What the result or what leads means for you: your tasks, meetings and costs."""
+    """Your tasks, meetings and costs in the winning or leading option."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     is_guest: bool

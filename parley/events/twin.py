@@ -33,7 +33,8 @@ class PreferenceStated(ProjectScoped):
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
         connection: The `kind/name` of the connection that fetched its file.
         is_held: An LLM has imported it without seeing the profile, so it is not spoken until it is consolidated.
-        is_legacy: It was stored when undated texts ranked first, and imports ended limits. What ended then stays so.
+        is_legacy: An old version stored it, whose rules still apply: without a date, it counts as older than every
+            dated entry, and an imported legacy entry can end a legacy limit.
     """
 
     kind: Literal["preference_stated"] = "preference_stated"

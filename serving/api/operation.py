@@ -29,7 +29,9 @@ class Operation[**P, R]:
         self.route: route | None = None
 
     async def __call__(self, services: Services, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Check the rule against the very arguments that the function gets, then run it at the caller's expense.
+        """Authorise the call, run it, and charge its LLM cost to the caller.
+
+        The rule sees the same arguments as the function, including defaults.
 
         Raises:
             RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429).

@@ -313,9 +313,9 @@ async def _route_group(
         case command if command in _DIRECT_COMMANDS and not update.words:  # It is answered in their direct chat.
             return await _DIRECT_COMMANDS[command](member, update)
         case command if command in _DIRECT_COMMANDS:  # Its words may be private, or confirm an erasure.
-            return "That has done nothing. Send it here instead."
+            return "Nothing changed. Send it here instead."
         case command if command in (*_ROOM_COMMANDS, "tell", "veto"):
-            return "That has done nothing. Send it as a reply to the message that it is about."
+            return "Nothing changed. Send it as a reply to the message you mean."
         case "" if group.learns and update.text:
             await posts.add_post(member, update, group, answered)
     return bot.spell(_HOW_TO_ASK) if is_for_bot else ""

@@ -15,4 +15,4 @@ MANNER_INSTRUCTIONS = {
     "formality": ("Be casual.", "Be formal."),
     "greeting": ("Do not greet.", "Greet when a conversation begins."),
 }
-"""For the `style` of the chat's `ANSWER_PROMPT`: how to ask for less, and for more, of each trait."""
+"""For the `style` of the chat's `ANSWER_CONTEXT`: how to ask for less, and for more, of each trait."""

@@ -41,7 +41,10 @@ _MayRestrict = (
 
 
 class Told(BaseModel):
-    """The furthest that an entry or a post went, and the journal version of that. An entry has its words of then."""
+    """The widest audience that received an entry or a post, and the journal version at which it did.
+
+    For an entry, it also has the quote, the wording and the file as they were at that time.
+    """
 
     reach: Reach
     version: int
