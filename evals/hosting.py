@@ -9,6 +9,7 @@ import random
 import resource
 import time
 from collections.abc import AsyncGenerator, Sequence
+from copy import replace
 from datetime import datetime, timedelta
 from hashlib import sha256
 from statistics import median
@@ -17,9 +18,9 @@ from typing import Any, cast, override
 import numpy as np
 import psutil
 
+from actors.chatting.replier import Replier
 from actors.hosting.host import TwinHost
 from actors.hosting.remote import Invocation
-from actors.twin import Twin
 from evals.bench import Bench
 from evals.prose import ProseGenerator
 from evals.temporary_server import NOW
@@ -202,7 +203,8 @@ async def _visit(host: TwinHost, people: Sequence[str], prose: ProseGenerator) -
     times_ms: dict[str, list[float]] = {"waking_ms": [], "first_chat_ms": [], "second_chat_ms": []}
     for person in people:
         chats = [Invocation.of(VolatileTwin.chat, prose.make_question()) for _ in range(2)]
-        for times, invocation in zip(times_ms.values(), [Invocation.of(Twin.warm_up), *chats], strict=True):
+        warm_up = replace(Invocation.of(Replier.warm_up), part="replier")
+        for times, invocation in zip(times_ms.values(), [warm_up, *chats], strict=True):
             started = time.process_time()
             await host.ask(person, invocation)
             times.append(1000 * (time.process_time() - started))

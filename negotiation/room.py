@@ -54,7 +54,7 @@ class Room:
 
     Args:
         config: The configuration with which the room was opened.
-        participants: The twins (`actors/twin.py`) by person ID. People who have lost access to the room are missing.
+        participants: The twins' representatives by person ID. People who have lost access to the room are missing.
         journal: The room's event stream.
         chat: Builds the group chat that gives twins their turns. By default, `negotiation/twins/group_chat.py`.
         mediator: Writes a debate's proposals: `LlmMediator` in `negotiation/debate/mediator_llm.py`. A poll needs none.

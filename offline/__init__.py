@@ -1,1 +1,1 @@
-"""What takes the place of the LLM on a server without one. Other packages import only `offline.fallback`."""
+"""What takes the place of the LLM on a server without one. The product imports only `offline.fallback`."""

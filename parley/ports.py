@@ -511,8 +511,8 @@ class Participant(Protocol):
     """All that a room (one group decision) can ask of a twin (the agent of one of its people).
 
     If a call raises an error or takes too long, the room goes on without that twin's answer. Rooms call through
-    `negotiation/twins/panel.py`. Implemented by `Twin` in `actors/twin.py`, which a server reaches through `TwinHandle`
-    in `actors/hosting/directory.py`.
+    `negotiation/twins/panel.py`. Implemented by `Representative` in `actors/representing/representative.py`, which a
+    server reaches through `TwinHandle` in `actors/hosting/directory.py`.
     """
 
     @property

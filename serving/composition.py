@@ -3,8 +3,8 @@
 Start at `open_adapters`, which connects a process to Postgres, Redis and the file store. Only twin hosts also call
 `build_stores`, for Mem0, the graph and the embedder. Other processes reach those through `Adapters.stores`.
 
-Three modules build on this one: `services` for the API, `twin_host` for twins, and `ingestion_composition` for imports.
-They are separate so that a process imports only what it runs.
+Three modules build on this one: `serving.services` for the API, `serving.twins.host` for twins, and
+`serving.workers.ingestion_composition` for imports. They are separate so that a process imports only what it runs.
 """
 
 import asyncio
@@ -34,7 +34,12 @@ from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
 from memory.retrieval.postgres_index import PostgresIndex
+from negotiation.debate.mediator import Mediator
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.poll.rules.registry import load_server_rules
+from negotiation.questions.interface import QuestionParser
+from negotiation.questions.job import LlmParser
+from offline import fallback
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure
@@ -111,6 +116,16 @@ class Adapters:
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline."""
         return self.llm.model
+
+    @property
+    def parser(self) -> QuestionParser:
+        """Turns a question into lists of options."""
+        return LlmParser(model) if (model := self.model) else fallback.build_parser()
+
+    @property
+    def mediator(self) -> Mediator | None:
+        """Leads debates. Nothing stands in for it: without an LLM, every room is a poll."""
+        return LlmMediator(model) if (model := self.model) else None
 
     def choose_reading(self, choice: ReadingChoice = ASK_IF_LARGE) -> ReadingChoice:
         """Return how much of an import to read. Only an LLM costs money, so without one all is read unasked."""

@@ -18,7 +18,6 @@ from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
 from negotiation.questions.interface import QuestionParser
 from negotiation.rooms import Rooms
-from offline.fallback import build_parser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.settings.groups import MAX_REPLICA_REQUESTS
@@ -85,7 +84,7 @@ class Services:
     @property
     def parser(self) -> QuestionParser:
         """The question parser: LLM-backed if an LLM is configured, otherwise offline."""
-        return build_parser(self.adapters.model)
+        return self.adapters.parser
 
     @property
     def context(self) -> ProjectContextService:

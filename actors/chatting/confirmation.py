@@ -189,7 +189,7 @@ def _choose_promise(entry: ProfileEntry) -> str:
 def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[ProfileEntry]:
     """Return the current hard limits among `entries` that do not count in rooms by default."""
     hard = [entry for entry in entries if entry.value.is_hard and entry.superseded_at is None]
-    policy = DisclosurePolicy(fold, "")
+    policy = DisclosurePolicy.build(fold, "")
     counting = {entry.key for entry in policy.whole.limits if entry not in policy.unused}
     return [entry for entry in hard if entry.key not in counting]
 
@@ -224,7 +224,7 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
 
     if not standing:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())
-    text = f"I still go by {describe_entries(standing, profile)}, until you end it in your profile."
+    text = f"This still applies: {describe_entries(standing, profile)}. You can remove it in your profile."
     return Answer(text=text, evidence=cite_entries(standing), links=(PROFILE_LINK,))
 
 

@@ -27,6 +27,7 @@ from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
+from parley.settings.groups import EVIDENCE_TOKENS
 
 log = logging.getLogger(__name__)
 
@@ -41,7 +42,7 @@ class LlmAnswerer:
     """The `AnswerGenerator` of a twin with an LLM."""
 
     model: ChatModel
-    evidence_tokens: int
+    evidence_tokens: int = EVIDENCE_TOKENS
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Stream the LLM's answer. If it fails, the receipts say so, and quote the owner the best texts found."""

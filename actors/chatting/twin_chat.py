@@ -1,4 +1,4 @@
-"""Answer one chat message to a twin. Start at `TwinChat.answer`, which `Twin.reply` in `actors/twin.py` calls.
+"""Answer one chat message to a twin. Start at `TwinChat.answer`, which `actors/chatting/replier.py` calls.
 
     search for evidence -> write the reply -> learn from the message -> run any command -> report what changed
 

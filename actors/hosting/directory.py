@@ -6,6 +6,8 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
+from actors.advising.recommender import Recommender
+from actors.chatting.replier import Replier
 from actors.hosting.batched_calls import BatchClient
 from actors.hosting.host import TwinHost
 from actors.hosting.host_pool import ListHosts, broadcast
@@ -14,6 +16,11 @@ from actors.hosting.runtime import Actor, ActorFailed, ActorUnavailable, ActorUn
 from actors.hosting.tracing import get_traceparent
 from actors.knowing.profile_editor import ProfileEditor
 from actors.knowing.twin_memory import TwinMemory
+from actors.representing.conflict_checker import ConflictChecker
+from actors.representing.explanations import Explanations
+from actors.representing.informant import Informant
+from actors.representing.representative import Representative
+from actors.self_test import SelfTest
 from actors.twin import Twin
 from parley.errors import Fenced, RetrievalError, ServerError, SyncError, VoteError
 from parley.system.concurrency import Backoff
@@ -23,22 +30,54 @@ log = logging.getLogger(__name__)
 PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 """Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
-type TwinPart = Twin | TwinMemory | ProfileEditor
+_PARTS = {
+    "memory": TwinMemory,
+    "editor": ProfileEditor,
+    "replier": Replier,
+    "recommender": Recommender,
+    "informant": Informant,
+    "representative": Representative,
+    "explanations": Explanations,
+    "conflicts": ConflictChecker,
+    "self_test": SelfTest,
+}
+"""The attributes of a `Twin` that other processes can call, with their classes."""
+_PART_BY_METHOD: dict[object, str] = {
+    method: part for part, kind in _PARTS.items() for method in vars(kind).values() if callable(method)
+}
+
+type TwinPart = (
+    Twin
+    | TwinMemory
+    | ProfileEditor
+    | Replier
+    | Recommender
+    | Informant
+    | Representative
+    | Explanations
+    | ConflictChecker
+    | SelfTest
+)
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
 _ROOM_METHODS = (
     Twin.ready,
-    Twin.write_position,
-    Twin.write_reply,
-    Twin.judge,
-    Twin.write_objection,
-    Twin.list_busy_times,
-    Twin.digest_limits,
+    Representative.write_position,
+    Representative.write_reply,
+    Representative.judge,
+    Representative.write_objection,
+    Representative.list_busy_times,
+    Representative.digest_limits,
 )
-_BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, Twin.find_conflicts, Twin.brief)
-"""What a room or a project asks of all its twins at once."""
+_BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, ConflictChecker.find_conflicts, Informant.brief)
+"""The methods that a room or a project calls on all its twins at once."""
 _BATCHED_NAMES = {method.__name__ for method in _BATCHED_METHODS}
-_VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_verdicts, Twin.find_conflicts, Twin.check_unused)
+_VOTING_METHODS = (
+    *_ROOM_METHODS,
+    Representative.preview_verdicts,
+    ConflictChecker.find_conflicts,
+    ConflictChecker.check_unused,
+)
 _WRITING_METHODS = (
     TwinMemory.observe,
     TwinMemory.repair_projections,
@@ -141,9 +180,7 @@ class Directory:
 
 def find_part(method: object) -> str | None:
     """Return the attribute of a twin that has this method, or None for the twin's own."""
-    if method in vars(TwinMemory).values():
-        return "memory"
-    return "editor" if method in vars(ProfileEditor).values() else None
+    return _PART_BY_METHOD.get(method)
 
 
 async def _abandon(host: Actor[TwinHost], invocation: Invocation) -> None:
@@ -169,19 +206,19 @@ class TwinHandle:
         self._directory = directory
 
     async def call[T: TwinPart, **P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Call a method of the twin, its memory or its editor. Raises like `Directory.call`."""
+        """Call a method of the twin, or of one of its parts. Raises like `Directory.call`."""
         return await self._directory.call(self.person, method, *args, **kwargs)
 
     async def sleep(self) -> None:
         """Evict the twin from memory. The next call restores it from the journal."""
         await self._directory.sleep(self.person)
 
-    # Rooms and the projector take a handle in place of a twin or its memory.
-    write_position = Forwarded(Twin.write_position)
-    write_reply = Forwarded(Twin.write_reply)
-    judge = Forwarded(Twin.judge)
-    write_objection = Forwarded(Twin.write_objection)
-    list_busy_times = Forwarded(Twin.list_busy_times)
-    digest_limits = Forwarded(Twin.digest_limits)
+    # Rooms and the projector take a handle in place of a twin's representative or its memory.
+    write_position = Forwarded(Representative.write_position)
+    write_reply = Forwarded(Representative.write_reply)
+    judge = Forwarded(Representative.judge)
+    write_objection = Forwarded(Representative.write_objection)
+    list_busy_times = Forwarded(Representative.list_busy_times)
+    digest_limits = Forwarded(Representative.digest_limits)
     observe = Forwarded(TwinMemory.observe)
     restore_linked_ends = Forwarded(TwinMemory.restore_linked_ends)

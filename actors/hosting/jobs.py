@@ -1,4 +1,4 @@
-"""All that a twin has read, judged or written outside its chat: the port, and the LLM behind it."""
+"""A twin's LLM calls, other than chat: the `TwinJobs` port, and `LlmTwinJobs`, which implements it."""
 
 import logging
 from collections.abc import Mapping, Sequence
@@ -38,7 +38,7 @@ log = logging.getLogger(__name__)
 
 
 class Upkeep(Protocol):
-    """The work that new events can bring to a `TwinMemory`."""
+    """The methods of `TwinMemory` that process new messages and entries."""
 
     async def read_waiting(self) -> None:
         """Extract the messages that have not been read."""
@@ -48,23 +48,28 @@ class Upkeep(Protocol):
 
 
 class TwinJobs(BriefJobs, Protocol):
-    """The jobs of a twin. `offline.fallback` chooses who does them. Those that are awaited raise LlmError."""
+    """What a twin needs of its LLM outside the chat. The async methods raise LlmError."""
 
     def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
     ) -> Judge:
-        """Build what gathers the evidence for a matcher, and completes its verdicts."""
+        """Build the `Judge`, which gathers evidence for the matcher and adds code's checks to its verdicts."""
 
     def may_have_topic(self, question: RoomQuestion) -> bool:
         """Return whether a room may be about food or a place, so that a limit in unread text could matter."""
 
     def build_speaker(
-        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self,
+        policy: DisclosurePolicy,
+        question: RoomQuestion,
+        log_sources: LogSources,
+        selector: EntrySelector,
+        posts: Sequence[Source] = (),
     ) -> Speaker:
-        """Build the writer of the twin's messages in a room."""
+        """Build the writer of the twin's messages in a room. It may also speak from the person's `posts`."""
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
-        """Return what to search a large profile for."""
+        """Return search queries that find the entries relevant to a question in a large profile."""
 
     async def judge_occasions(self, profile: Profile, question: RoomQuestion, judged: JudgedOccasions) -> Fits:
         """Say whether a question is about each occasion, such as "lunch", to which an entry is restricted."""
@@ -75,13 +80,13 @@ class TwinJobs(BriefJobs, Protocol):
     async def watch(
         self, request: WatchRequest, profile: Profile, entries: Sequence[ProfileEntry]
     ) -> RecommendationRecord | None:
-        """Say what the person should know of a project's news, if anything."""
+        """Return a recommendation if a project's news calls for the person to act."""
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Find where the members' briefs agree and differ."""
 
     async def keep_up(self, memory: Upkeep) -> None:
-        """Do, or queue, the work that new events bring. It must be quick: every request to a twin begins with it."""
+        """Process or queue new messages and entries. This must be quick: every request to a twin begins with it."""
 
     async def consolidate(self, consolidator: Consolidator) -> tuple[StepResult, list[NewEvent]]:
         """Link some pending entries to those that they repeat or end, and return the events to commit."""
@@ -104,15 +109,20 @@ class LlmTwinJobs:
         return Judge(matcher, fold, load_namespace, selector, sure_to_settle=self.thresholds.settle)
 
     def may_have_topic(self, question: RoomQuestion) -> bool:
-        """Go by what the reader of the question has found."""
+        """Return whether the LLM that parsed the question found such a topic."""
         return bool(question.topics)
 
     def build_speaker(
-        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self,
+        policy: DisclosurePolicy,
+        question: RoomQuestion,
+        log_sources: LogSources,
+        selector: EntrySelector,
+        posts: Sequence[Source] = (),
     ) -> Speaker:
         """Build a speaker that has the LLM write."""
         discretion = Discretion(self.model, policy, selector, self.thresholds)
-        return LlmSpeaker(policy, question, log_sources, selector, self.model, discretion)
+        return LlmSpeaker(policy, question, log_sources, selector, self.model, discretion, posts)
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Run `WRITE_SEARCHES`."""
@@ -137,7 +147,7 @@ class LlmTwinJobs:
         return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
 
     async def answer_inquiry(self, name: str, inquiry: Inquiry, allowed: Mapping[Source, float]) -> CitedReply:
-        """Run `ANSWER_INQUIRY` on all the statements, however near they are."""
+        """Run `ANSWER_INQUIRY` on all allowed statements, ignoring their similarity to the question."""
         return await ANSWER_INQUIRY.run(self.model, name, inquiry, list(allowed))
 
     async def is_sure(

@@ -1,7 +1,7 @@
 """Type-checked calls to an object in another process.
 
-The caller passes the method itself, as in `twin.call(Twin.judge, question, draft)`, so the type checker knows the
-arguments and the result. Only the method's name is sent.
+The caller passes the method itself, as in `twin.call(Representative.judge, question, draft)`, so the type checker knows
+the arguments and the result. Only the method's name is sent.
 """
 
 import asyncio

@@ -6,7 +6,7 @@ from copy import replace
 from datetime import datetime
 
 from actors.hosting.dependencies import TwinDependencies
-from actors.knowing.occasions import remember_occasions
+from actors.knowing.policies import Policies
 from actors.knowing.profile.corrections import (
     build_correction,
     build_link_answer,
@@ -16,7 +16,7 @@ from actors.knowing.profile.corrections import (
     plan_confirmation,
     plan_correction,
 )
-from actors.knowing.profile.disclosure import DisclosureOut, DisclosurePolicy
+from actors.knowing.profile.disclosure import DisclosureOut
 from actors.knowing.profile.forms import Form, plan_form
 from actors.knowing.profile.link_review import ask_about_links, read_answer
 from actors.knowing.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, Topics, plan_release
@@ -24,8 +24,6 @@ from actors.knowing.profile.replacement_questions import ask_about_replacements
 from actors.knowing.profile.unread_questions import ask_about_unread
 from actors.knowing.twin_memory import TwinMemory
 from actors.knowing.value_summary import ValueSummaryWriter
-from actors.representing.judging.conflicts import may_conflict_on_occasion
-from actors.representing.judging.judge import frame_question
 from parley.errors import RequestError
 from parley.events.twin import (
     ConsentChanged,
@@ -41,28 +39,26 @@ from parley.events.twin import (
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.profile.scope import Fits
 from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange, Source
 from parley.rooms.outcomes import Question
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import DraftToJudge
 from parley.text.credentials import has_credentials
 
 
 class ProfileEditor:
     """Journals each change under the lease of the twin's memory. Methods may run concurrently."""
 
-    def __init__(self, memory: TwinMemory, dependencies: TwinDependencies) -> None:
+    def __init__(self, memory: TwinMemory, policies: Policies, dependencies: TwinDependencies) -> None:
         self._memory = memory
+        self._policies = policies
         self._fold = memory.fold
         self._dependencies = dependencies
         self._uid = memory.principal.uid
         self._stream = twin_address(memory.principal.uid)
         self._edit_lock = asyncio.Lock()
         self._values_lock = asyncio.Lock()
-        self._recall_occasions = remember_occasions()
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
         """Apply a correction once, and return its `Profile.excerpt`. Raises RequestError (404, 422).
@@ -91,7 +87,7 @@ class ProfileEditor:
             entry = profile.by_id.get(new.event.ids[0])
             if entry and entry.awaits_leave and new.event.change == "group":
                 views = list_corrected_views(profile, entry)
-                policies = map(self._build_policy, await self._dependencies.people.get_memberships(self._uid))
+                policies = map(self._policies.build, await self._dependencies.people.get_memberships(self._uid))
                 heard = [policy.project for policy in policies if "group" in map(policy.find_audience, views)]
                 change = ReleaseChanged(source=entry.id, projects=dict.fromkeys(heard, True))
                 releases += plan_release(self._fold, change, new.key, new.occurred_at)
@@ -240,7 +236,7 @@ class ProfileEditor:
     async def get_disclosure(self, project: str) -> DisclosureOut:
         """Return the person's mode in a project, and what each audience may hear there."""
         await self._memory.refresh()
-        policy = await self.load_policy(project)
+        policy = await self._policies.load(project)
         return policy.build_overview()
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
@@ -273,14 +269,14 @@ class ProfileEditor:
         await self._memory.refresh()
         projects = await self._dependencies.people.get_memberships(self._uid)
         nearest = await self._memory.selector.rank(list(topics.values())) if topics else ()
-        policies = [self._build_policy(project) for project in sorted(projects)]
+        policies = [self._policies.build(project) for project in sorted(projects)]
         return ReleaseOverview(self._fold, policies, projects=topics, nearest=nearest)
 
     async def list_room_releases(self, question: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
         """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""
         await self._memory.refresh()
         is_guest = question.project not in await self._dependencies.people.get_memberships(self._uid)
-        policy = self._build_policy(question.project, question, is_guest=is_guest)
+        policy = self._policies.build(question.project, question, is_guest=is_guest)
         overview = ReleaseOverview(self._fold, [policy], noted)
         return [overview.describe(source) for source in overview.list_sources()]
 
@@ -293,50 +289,6 @@ class ProfileEditor:
             await self._memory.refresh()
             events = plan_release(self._fold, change, transaction, self._dependencies.clock.now())
             await self._memory.commit(events, transaction)
-
-    async def load_policy(
-        self,
-        project: str,
-        question: RoomQuestion | None = None,
-        draft: DraftToJudge | None = None,
-        *,
-        for_conflicts: bool = False,
-    ) -> DisclosurePolicy:
-        """Return what the twin may use and say in a project or, given a room's question, in that room.
-
-        The LLM may be asked which of the person's occasions a question is about. Its answer holds for every `draft`,
-        and until the question, its options or a planner's text change. If the policy is only `for_conflicts`, mere
-        wishes are no reason to ask.
-        """
-        is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
-        occasions = None
-        if question and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
-            shown = replace(question, context=(), description="") if is_guest else question
-            listed = (option.id for option in question.options)
-            judged = self._recall_occasions(question.room, question.text, question.planned, *listed)
-            occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown, judged)
-        if question and draft:
-            question = frame_question(question, draft)
-        return self._build_policy(project, question, occasions, is_guest=is_guest)
-
-    def _build_policy(
-        self,
-        project: str,
-        question: RoomQuestion | None = None,
-        occasions: Fits | None = None,
-        *,
-        is_guest: bool = False,
-    ) -> DisclosurePolicy:
-        """Return a policy with this server's defaults."""
-        return DisclosurePolicy(
-            self._fold,
-            project,
-            is_guest=is_guest,
-            default_mode=self._dependencies.default_mode,
-            releases_all=self._dependencies.releases_all,
-            question=question,
-            occasions=occasions,
-        )
 
 
 def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key: str, at: datetime) -> list[NewEvent]:

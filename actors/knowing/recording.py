@@ -161,7 +161,7 @@ class Recorder:
         Words that are never spoken from may also correct earlier ones of their kind, and what the mediator has of them.
         A confidence may correct any limit of price or capacity that the mediator has: a figure gives away no cause.
         """
-        policy = DisclosurePolicy(self._fold, post.project or "", default_mode=self._dependencies.default_mode)
+        policy = DisclosurePolicy.build(self._fold, post.project or "", default_mode=self._dependencies.default_mode)
         ids = {entry.id for entry in policy.list_sayable() if not entry.private}
         if post.about is not None:
             heard = policy.list_entries("mediator")

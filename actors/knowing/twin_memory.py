@@ -14,7 +14,6 @@ from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.knowing.consolidation.consolidator import Consolidator, StepResult
 from actors.knowing.indexing import Indexer
 from actors.knowing.profile.corrections import plan_inherited_secrets
-from actors.knowing.profile.disclosure import find_restricted, fingerprint_restricted, plan_withdrawals
 from actors.knowing.profile.fold import ProfileFold, Snapshot
 from actors.knowing.profile.memories import (
     as_stored,
@@ -23,6 +22,7 @@ from actors.knowing.profile.memories import (
     make_style_memory_id,
     make_value_summary_id,
 )
+from actors.knowing.profile.withdrawals import find_restricted, fingerprint_restricted, plan_withdrawals
 from actors.knowing.reconciliation import repair_projections, write_projections
 from actors.knowing.recording import Recorder
 from actors.knowing.retraction import load_restored

@@ -116,7 +116,7 @@ class ValueSummaryWriter:
         self._state = fold.state.value_summary.model_copy()
         self._confirmed = [statement for statement in fold.profile.value_summary if statement.confirmed]
 
-        policy = DisclosurePolicy(fold, "")
+        policy = DisclosurePolicy.build(fold, "")
         unused = {entry.id for entry in policy.unused}
         self._profile = replace(
             policy.whole, entries=[entry for entry in policy.whole.entries if entry.id not in unused]

@@ -199,6 +199,7 @@ class Briefer:
     selector: EntrySelector
     similarity: SimilarityService
     jobs: BriefJobs
+    posts: Sequence[Source] = ()  # what the member has posted to the project about the topic
 
     async def write_brief(self, topic: str, period: Period | None = None, *, is_quick: bool = False) -> MemberBrief:
         """Build the member's brief: their posts and what the group may hear, by kind, closest to `topic` first.
@@ -286,7 +287,7 @@ class Briefer:
     def _list_posts(self, entries: Sequence[ProfileEntry]) -> list[Source]:
         """Return the person's posts, each text once, except those that only repeat the wording of one of `entries`."""
         wordings = {entry.wording for entry in entries}
-        return list({post.text: post for post in self.policy.posts if post.text not in wordings}.values())
+        return list({post.text: post for post in self.posts if post.text not in wordings}.values())
 
     async def _sort_entries(self, entries: Sequence[ProfileEntry], searches: Sequence[str]) -> list[ProfileEntry]:
         """Return entries with those first whose wordings are nearest to a search."""

@@ -1,6 +1,6 @@
 """What a twin says for its person in a room: the abstract `Speaker`, and helpers for writing messages.
 
-`Twin` in `actors/twin.py` builds a speaker for each turn. This file has what all speakers share, including the
+A twin's `Representative` builds a speaker for each turn. This file has what all speakers share, including the
 statement for a poll, which code assembles from the person's profile entries. For a debate, go on to `LlmSpeaker` in
 `actors/representing/speaking_llm.py`, whose prompts are `POSITION_PROMPT`, `REPLY_PROMPT` and `OBJECTION_PROMPT` in
 `actors/representing/prompts.py`. Without an LLM, the speaker is `offline/twin/speaker.py`.
@@ -36,7 +36,7 @@ from parley.rooms.question import RoomQuestion
 from parley.text.words import collect_stems
 
 type LogSources = Callable[[Collection[str]], Awaitable[None]]
-"""Records the IDs of the profile entries and posts that are about to reach a room. See `Twin._log_sources`."""
+"""Records the IDs of the entries and posts that are about to reach a room. See `DisclosureLog.record_sources`."""
 
 
 _MAX_STATEMENT_CHARS = 2_000

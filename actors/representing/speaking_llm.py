@@ -121,6 +121,7 @@ class LlmSpeaker(Speaker):
     selector: EntrySelector
     model: ChatModel
     discretion: Discretion
+    posts: Sequence[Source] = ()  # what the person has posted to the project about the question
 
     @override
     async def _open_debate(self, opening: Opening) -> Opening:
@@ -245,7 +246,7 @@ class LlmSpeaker(Speaker):
 
         async def write_from(fitting: Sequence[ProfileEntry]) -> tuple[Written | None, list[str]]:
             entries = sort_by_date(self.policy.drop_said(fitting, self.question.messages))
-            sources = [*map(self.policy.quote_entry, entries), *fit_sources(self.policy.posts, _MAX_POST_CHARS)]
+            sources = [*map(self.policy.quote_entry, entries), *fit_sources(self.posts, _MAX_POST_CHARS)]
             return await write(sources) if sources else None, [source.id for source in sources]
 
         return await ask_with_fitting(write_from, selected)

@@ -24,8 +24,9 @@ from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDatas
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
 from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
+from ingestion.extraction.job import LlmExtractor
 from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
-from offline.fallback import build_extractor
+from offline import fallback
 from parley.client import Client
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
@@ -190,7 +191,7 @@ class _NamesOfExtraction:
     parallel = PARALLEL_BATCHES
 
     def __init__(self, model: ChatModel) -> None:
-        self._extractor = build_extractor(model)
+        self._extractor = LlmExtractor(model) if model else fallback.build_extractor()
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
         """Return the mentions of each text, in order. Raises `LlmError`."""

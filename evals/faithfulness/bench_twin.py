@@ -78,7 +78,7 @@ class BenchTwin(VolatileTwin):
             project=None,
             asked_at=self._now,
         )
-        return await self.twin.recommend(request)
+        return await self.twin.recommender.recommend(request)
 
     async def choose(self, recommendation: RecommendationRecord, option: str, reason: str = "") -> None:
         """Record the option that the person chose after a recommendation, with an optional reason."""
@@ -94,7 +94,7 @@ class BenchTwin(VolatileTwin):
 
     async def abstains(self, question: str) -> bool:
         """Return whether the twin gives no answer that rests on its person's own words."""
-        return (await self.twin.examine(GoldenFact(question=question, said=question))).abstained
+        return (await self.twin.self_test.examine(GoldenFact(question=question, said=question))).abstained
 
     def _next_id(self) -> str:
         self._requests += 1

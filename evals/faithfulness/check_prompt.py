@@ -104,7 +104,7 @@ async def _compare(twin: Twin, model: _CheckKeeper, rooms: Sequence[_Room]) -> t
     async def check(room: _Room, note: Sequence[Source]) -> tuple[set[Case], int]:
         """Return the cases whose deciding statement a check reads, and its tokens."""
         option = make_option("\n".join(case.question for case in room.cases))
-        await twin.judge(
+        await twin.representative.judge(
             room.question, DraftToJudge(options=(option,), is_proposal=True, may_strike=True, heard=tuple(note))
         )
         return {case for case in room.cases if shows(model.prompt[-1], case.deciding)}, estimate_tokens(model.prompt)
@@ -116,7 +116,7 @@ async def _compare(twin: Twin, model: _CheckKeeper, rooms: Sequence[_Room]) -> t
         searched, tokens = await check(room, _ANY_NOTE)
         found = searched
         if before - searched:
-            opening = await twin.write_position(room.question, "debate")
+            opening = await twin.representative.write_position(room.question, "debate")
             found, tokens = await check(room, opening.note or _ANY_NOTE)
 
         old.update(cases=len(room.cases), with_what_decides=len(before), tokens=old_tokens, only_by_the_note=0, lost=0)

@@ -165,7 +165,7 @@ async def _ask(question: str, journal: Sequence[StoredEvent], embedder: BenchEmb
 
     message = await person.build_message(question, "chat", NOW)
     await person.append([message])
-    await person.twin.reply("chat", message.event.message_id)
+    await person.twin.replier.reply("chat", message.event.message_id)
     return model.prompts[0]
 
 

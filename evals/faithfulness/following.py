@@ -111,7 +111,7 @@ class _Examination:
 
             message = await person.build_message(case.question, "chat", NOW)
             await person.append([message])
-            answer = await person.twin.reply("chat", message.event.message_id)
+            answer = await person.twin.replier.reply("chat", message.event.message_id)
 
         shown = {"preference": case.preference, "question": case.question, "answer": answer.full_text}
         verdict = await ask(self._cast.play("judge"), compose_prompt(FOLLOWING_PROMPT, shown), AnswerVerdict)

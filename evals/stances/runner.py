@@ -178,7 +178,9 @@ async def _collect_openings(case: Case, twins: Sequence[Twin], now: datetime) ->
         names=names,
         asked_at=now,
     )
-    openings = await asyncio.gather(*(twin.core.twin.write_position(question, "debate") for twin in twins))
+    openings = await asyncio.gather(
+        *(twin.core.twin.representative.write_position(question, "debate") for twin in twins)
+    )
     if any(opening.llm_failure for opening in openings):  # It would count as a twin that has no answer.
         raise LlmError(f"The LLM failed on a position for {case.id}.")
     return {names[opening.person]: opening for opening in openings}

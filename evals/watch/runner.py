@@ -125,7 +125,7 @@ class _Member:
             earlier=tuple(self.notices),
         )
         self.unread = []
-        if record := await self.core.twin.watch(request):
+        if record := await self.core.twin.recommender.watch(request):
             self.notices.append(record)
             report["notice"] = self._describe(record, request.plan)
         return report

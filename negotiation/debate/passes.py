@@ -19,6 +19,7 @@ from collections.abc import Mapping, Sequence
 from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import Enum, auto
 from functools import partial
 
 from negotiation.debate.count import find_response, is_impossible, may_ask_people
@@ -73,6 +74,34 @@ from parley.rooms.submissions import DeadlineChanged
 from parley.rooms.verdicts import ResponseToDraft
 
 log = logging.getLogger(__name__)
+
+
+class Outcome(Enum):
+    """How a pass ends if the LLM does not fail."""
+
+    AWAITS_TEXT = auto()
+    """A twin is still processing its person's messages or files, so the mediator was not called."""
+    AWAITS_ANSWERS = auto()
+    """The mediator has asked people questions instead of proposing."""
+    PROPOSED = auto()
+    """A proposal is posted, and the twins have nothing new against it."""
+    CONTESTED = auto()
+    """A proposal is posted, and a twin has objected or added entries against it to its note."""
+    BLOCKED = auto()
+    """No text has passed the check, so nothing is posted."""
+    KEPT_EARLIER = auto()
+    """No text has passed the check, and the proposal of an earlier pass stays."""
+
+
+_STORED: dict[Outcome, PassOutcome] = {
+    Outcome.AWAITS_TEXT: "awaits_text",
+    Outcome.AWAITS_ANSWERS: "awaits_answers",
+    Outcome.PROPOSED: "done",
+    Outcome.CONTESTED: "done",
+    Outcome.BLOCKED: "done",
+    Outcome.KEPT_EARLIER: "failed",
+}
+"""The value of `PassEnded.outcome` for each outcome. The pass's other events tell apart those that share one."""
 
 
 def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
@@ -130,9 +159,8 @@ class Pass:
     async def hold(self) -> PassOutcome:
         """Run the debate once, from the twins' positions to a proposal, and return how this run (a pass) ended.
 
-        The outcome is "done", "awaits_text" (a twin is still processing its person's messages or files),
-        "awaits_answers" (the mediator has asked people questions), or a kind of failure, such as "unavailable". An
-        `LlmError` becomes such an outcome, and is not raised. The start and end of the pass are stored as events.
+        The result is the stored form of an `Outcome`. An `LlmError` is not raised, but becomes a result such as
+        "unavailable". The start and end of the pass are stored as events.
 
         Raises:
             RoundSuperseded: New input, such as a withdrawn message, has made the pass obsolete.
@@ -140,50 +168,58 @@ class Pass:
         await self.journal.write(PassStarted(payer=self.payer, read=self.twins.briefing.sources))
         try:
             with charge_to(self.payer):
-                outcome = await (self._check_planner_text() if self._debate.config.is_plan else self._negotiate())
+                run = self._check_planner_text if self._debate.config.is_plan else self._negotiate
+                outcome = _STORED[await run()]
         except LlmError as error:
             log.warning("a pass has failed: %s", error)
             outcome = error.failure
         await self.journal.write(PassEnded(outcome=outcome, absent=sorted(self.absent)))
         return outcome
 
-    async def _negotiate(self) -> PassOutcome:
-        """Collect the twins' positions and replies, then have the mediator propose, and revise after objections.
+    async def _negotiate(self) -> Outcome:
+        """Collect the twins' positions and replies, then have the mediator propose, and revise while twins contest it.
 
-        The mediator revises for as long as twins object or tell it of further profile entries, up to the room's
-        `max_proposals` in all.
-
-        Returns:
-            "awaits_text" if a twin is still processing its person's messages or files. "awaits_answers" if the mediator
-            asked people questions instead of proposing. "failed" if the room already had a proposal, and keeps it
-            because the new one was rejected, for example for exposing a secret or for a veto. Otherwise "done", even if
-            no proposal could be posted.
+        There are at most `max_proposals` proposals. If a revision fails the check, the proposal before it stays.
         """
         await self._post_positions()
         if self._is_reading():
-            return "awaits_text"
+            return Outcome.AWAITS_TEXT
         await self._post_replies()
 
         await self.journal.write(StepStarted(step="proposal"))
-        for number in range(self._debate.config.max_proposals):
-            checked = await self._propose()
-            if checked.setback and number:  # A revision has failed the check, so keep this pass's earlier proposal.
-                break
-            # A failed text replaces an earlier pass's proposal only if that is impossible too, and the new text was
-            # vetoed but not struck. A person's answer that it is possible after all could then unblock it.
-            if checked.setback and self._debate.proposal and not (checked.proposal and is_impossible(self._debate)):
-                return "failed"
-            known = {source for person in checked.responses for source in self._debate.get_note(person)}
-            await self._publish(checked)
-            if checked.setback or checked.proposal is None:
-                return "done" if checked.setback else "awaits_answers"
+        first = await self._propose()
+        if first.setback:
+            return await self._reject(first)
 
-            has_objections = await self._hear_objections(checked.responses)
-            if not has_objections and all(
-                known.issuperset(response.entries) for response in checked.responses.values()
-            ):
+        outcome = await self._post(first)
+        for _ in range(1, self._debate.config.max_proposals):
+            if outcome is Outcome.CONTESTED and not (revised := await self._propose()).setback:
+                outcome = await self._post(revised)
+            else:
                 break
-        return "done"
+        return outcome
+
+    async def _reject(self, failed: CheckedMove) -> Outcome:
+        """End a pass whose first proposal has failed the check, also after its unseen revision.
+
+        A failed text replaces an earlier pass's proposal only if that is impossible too, and the new text was vetoed
+        but not struck. A person's answer that it is possible after all could then unblock it.
+        """
+        if self._debate.proposal and not (failed.proposal and is_impossible(self._debate)):
+            return Outcome.KEPT_EARLIER
+        await self._publish(failed)
+        return Outcome.BLOCKED
+
+    async def _post(self, checked: CheckedMove) -> Outcome:
+        """Post a move that has passed the check, and hear the twins' objections if it has a proposal."""
+        noted = {source for person in checked.responses for source in self._debate.get_note(person)}
+        await self._publish(checked)
+        if checked.proposal is None:
+            return Outcome.AWAITS_ANSWERS
+
+        has_objections = await self._hear_objections(checked.responses)
+        has_new_entries = any(not noted.issuperset(response.entries) for response in checked.responses.values())
+        return Outcome.CONTESTED if has_objections or has_new_entries else Outcome.PROPOSED
 
     # 1. Positions
 
@@ -469,26 +505,26 @@ class Pass:
 
     # A planner's proposal
 
-    async def _check_planner_text(self) -> PassOutcome:
-        """Have the twins judge a proposal that a planner (an outside program) wrote, post it, and return "done".
+    async def _check_planner_text(self) -> Outcome:
+        """Have the twins judge a proposal that a planner (an outside program) wrote, and post it.
 
         If the proposal is new, an LLM first extracts its meetings, costs, dishes and tasks. Twins may object to it, but
         do not check it for leaks, since the planner has seen no confidential notes. If the planner asked for people's
         approval and no twin is against the proposal, people are asked to answer it by a deadline.
         """
         debate = self._debate
-        plan = debate.plan
-        assert plan is not None, "A planner's room opens together with its text."
+        text = debate.plan
+        assert text is not None, "A planner's room opens together with its text."
         await self.journal.write(StepStarted(step="check"))
         proposal = debate.proposal
         if proposal is None or debate.is_revised_since(proposal):
             try:
-                resolution = await self.mediator.read_facts(self._question, plan, self.journal.clock.now())
+                resolution = await self.mediator.read_facts(self._question, text, self.journal.clock.now())
             except LlmError:  # Remove the old proposal, or people could agree to a text that has been replaced.
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
-            implied = sorted(set(resolution.ends).difference(plan.ends))
-            proposal = Proposal(resolution=resolution, diff=plan.diff, implied_ends=implied)
+            implied = sorted(set(resolution.ends).difference(text.ends))
+            proposal = Proposal(resolution=resolution, diff=text.diff, implied_ends=implied)
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)
@@ -496,13 +532,13 @@ class Pass:
         responses = dict(zip(present, answers, strict=True))
         await self._publish(CheckedMove(proposal, (), responses, None))
         await self.team.speak(list_heard(debate.history), {})
-        await self._hear_objections(responses)
+        has_objections = await self._hear_objections(responses)
 
         await self._stop_if_obsolete()
         if may_ask_people(self._debate):
             put = DeadlineChanged(closes_at=self.journal.clock.now() + DEFAULT_WAIT)
             await self.journal.write(Submitted(submission=put))
-        return "done"
+        return Outcome.CONTESTED if has_objections else Outcome.PROPOSED
 
     async def _stop_if_obsolete(self) -> None:
         """Read the room's new events, and raise `RoundSuperseded` if they make it wrong to go on with this debate.

@@ -5,8 +5,8 @@ on the text, and *strikes* (rejects) the lines that misstate or expose its perso
 confidential wording. A struck line of the explanation is simply removed. If a line of the decision itself is struck, or
 the decision is vetoed, the mediator gets a `Setback` that says what to revise.
 
-Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` calls. The twin's side is `Twin.judge` in
-`actors/twin.py`, and then `actors/representing/judging/judge.py`.
+Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` calls. The twin's side is
+`Representative.judge` in `actors/representing/representative.py`, and then `actors/representing/judging/judge.py`.
 """
 
 import math

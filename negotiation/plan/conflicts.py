@@ -75,7 +75,7 @@ async def find_conflict(
     What is over, and what the room has already counted, is no conflict.
 
     Args:
-        ask_twin: The person's `Twin.find_conflicts`. Its errors are passed on.
+        ask_twin: The person's `ConflictChecker.find_conflicts`. Its errors are passed on.
     """
     config = history.get_config()
     if history.status != "closed" or person not in config.question.participants:

@@ -56,7 +56,12 @@ class OfflineTwinJobs:
         return may_have_topic(question)
 
     def build_speaker(
-        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self,
+        policy: DisclosurePolicy,
+        question: RoomQuestion,
+        log_sources: LogSources,
+        selector: EntrySelector,
+        posts: Sequence[Source] = (),
     ) -> Speaker:
         """Build a speaker that repeats wordings."""
         return OfflineSpeaker(policy, question, log_sources)

@@ -8,9 +8,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Literal
 
-from pydantic import Field, SecretStr, field_validator, model_validator
+from pydantic import Field, SecretStr, field_validator
 
 from parley.records import Value
+from parley.rooms.debate import Thresholds
 
 type Thinking = Literal["off", "low", "medium", "high"]
 
@@ -256,12 +257,6 @@ class RaySettings(SettingsGroup):
         0, ge=0, description="Room host processes; 0: one on a cluster, else the projector's host runs the rooms"
     )
 
-    @model_validator(mode="before")
-    @classmethod
-    def _drop_idle_time(cls, given: dict[str, object]) -> dict[str, object]:
-        """Ignore a setting of 0.5.0, so that a deployment which has it still starts."""
-        return {name: value for name, value in given.items() if name != "twin_idle_s"}
-
 
 class IngestionSettings(SettingsGroup):
     """Ingestion workers, retries, the watched folder and nightly jobs."""
@@ -318,3 +313,8 @@ class RoomSettings(SettingsGroup):
     sure_to_guess: int = Field(80, ge=0, le=100, description="The same for a guess at what its person has not said")
     sure_to_settle: int = Field(85, ge=0, le=100, description="The same for settling a small thing, where it may")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")
+
+    @property
+    def thresholds(self) -> Thresholds:
+        """How sure a twin must be to post, to guess and to settle."""
+        return Thresholds(post=self.sure_to_post, guess=self.sure_to_guess, settle=self.sure_to_settle)

@@ -119,7 +119,7 @@ class TwinAgent(BaseChatAgent):
         """Return what the twin says next, by what its person allows now. It may be empty."""
         twin = self._core.twin
         await twin.memory.catch_up()
-        policy = await twin.editor.load_policy(PROJECT.id)
+        policy = await twin.policies.load(PROJECT.id)
         if not (conversation and policy.list_sayable()):
             return ""
 

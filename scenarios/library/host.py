@@ -13,10 +13,11 @@ from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Mediator
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
-from negotiation.questions.job import PlanParser
+from negotiation.questions.job import LlmParser, PlanParser
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.reader import Reader
@@ -24,7 +25,7 @@ from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import run_together
 from negotiation.view import RoomView
-from offline.fallback import build_mediator, build_parser
+from offline import fallback
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing
 from parley.cost import Cost, collect_costs
@@ -95,7 +96,8 @@ class VolatileRoomHost:
         self._twins = {twin.person.uid: twin for twin in twins}
         self._settings = settings
         self._model = model or build_model(settings)
-        self._mediator = mediator or build_mediator(self._model)
+        self._mediator = mediator or (LlmMediator(self._model) if self._model else None)
+        self._parser = LlmParser(self._model) if self._model else fallback.build_parser()
         self._responses: dict[str, str] = {}
 
         self._leases = VolatileLeases()
@@ -199,7 +201,7 @@ class VolatileRoomHost:
             model=settings.llm_name,
         )
 
-        parser = PlanParser() if is_plan else build_parser(self._model)
+        parser = PlanParser() if is_plan else self._parser
         with collect_costs(self.costs):
             parsed = await parser.parse(make_parse_request(request, environment))
         return replace(build_room_config(request, environment, parsed), is_plan=is_plan, paired_draws=True)
@@ -253,8 +255,7 @@ class VolatileRoomHost:
     async def _run(self, config: RoomConfig) -> None:
         """Run the product's room from its journal. That asks no twin if nothing is new."""
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
-        participants = {uid: twin.twin for uid, twin in self._twins.items()}
-        parser = build_parser(self._model)
+        participants = {uid: twin.twin.representative for uid, twin in self._twins.items()}
         project = _Project(config.question.description)
         with cache_responses(self._id, self._responses), collect_costs(self.costs):
             room = Room(
@@ -262,7 +263,7 @@ class VolatileRoomHost:
                 participants,
                 journal,
                 mediator=self._mediator,
-                parser=parser,
+                parser=self._parser,
                 project=project,
                 learner=self._learner,
             )

@@ -247,7 +247,7 @@ class Twin:
                 project=None,
                 asked_at=self.core.clock.now(),
             )
-            return Recommendation(self.core, run_blocking(self.core.twin.recommend(request)))
+            return Recommendation(self.core, run_blocking(self.core.twin.recommender.recommend(request)))
 
     def allow_settling(self, allowed: bool = True) -> None:
         """Let the twin agree for its person when it is sure that they would not mind, or stop that. It is off at first.

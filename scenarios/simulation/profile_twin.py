@@ -9,16 +9,18 @@ from datetime import datetime
 from functools import partial
 from typing import cast
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.knowing.profile.fold import ProfileFold
 from actors.knowing.profile.memories import build_memories
 from actors.knowing.selection import EntrySelector
 from actors.representing.judging.judge import frame_question
+from actors.representing.judging.llm import LlmMatcher
 from actors.representing.judging.request import OptionMatcher
 from actors.representing.judging.times import list_busy_times
 from actors.representing.speaking import Speaker
 from memory.retrieval.namespace import Namespace
-from offline.fallback import build_matcher, build_twin_jobs
+from offline import fallback
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import ChatModel, Embedder, MemoryStore
@@ -76,7 +78,7 @@ class ProfileTwin:
         matcher: OptionMatcher | None = None,
     ) -> None:
         self.person = person
-        self._jobs = build_twin_jobs(model)
+        self._jobs = LlmTwinJobs(model) if model else fallback.build_twin_jobs()
 
         self._journal: dict[str, StoredEvent] = {}
         for event in map(_widen, events):
@@ -85,11 +87,10 @@ class ProfileTwin:
 
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
-        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode="speak_for_me", releases_all=True)
+        self._build_policy = partial(DisclosurePolicy.build, fold, "", default_mode="speak_for_me", releases_all=True)
         self._selector = EntrySelector(fold)
-        self._judge = self._jobs.build_judge(
-            matcher or build_matcher(model), fold, self._load_namespace, self._selector
-        )
+        matcher = matcher or (LlmMatcher(model) if model else fallback.build_matcher())
+        self._judge = self._jobs.build_judge(matcher, fold, self._load_namespace, self._selector)
 
     async def _load_namespace(self) -> Namespace:
         """Build the person's searchable memories from the journal."""

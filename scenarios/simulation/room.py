@@ -20,7 +20,7 @@ from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import Chat, PlainTeam
-from offline.fallback import build_parser, parse_by_rules
+from offline import fallback
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import VerdictsGiven
@@ -120,7 +120,7 @@ def _parse(request_json: str) -> ParsedQuestion:
 
     The result is cached, because a study asks the same question in many rooms.
     """
-    return parse_by_rules(ParseRequest.model_validate_json(request_json))
+    return fallback.parse_by_rules(ParseRequest.model_validate_json(request_json))
 
 
 async def simulate_room(
@@ -162,7 +162,7 @@ async def simulate_room(
 
     async def run() -> RoomRun:
         room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-        result = await Room(config, participants, room_journal, chat, mediator, parser=build_parser(None)).run()
+        result = await Room(config, participants, room_journal, chat, mediator, parser=fallback.build_parser()).run()
         return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)
 
     await rooms.open(config)

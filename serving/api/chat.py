@@ -11,11 +11,11 @@ from typing import Literal, NamedTuple, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
+from actors.chatting.replier import Replier
 from actors.chatting.tool_calls import parse_call
 from actors.chatting.twin_chat import make_answer_channel
 from actors.chatting.workspace import OWNER_TOOLS
 from actors.knowing.retraction import build_edit_event
-from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
 from parley.chat import (
@@ -179,7 +179,7 @@ async def leave_message(services: Services, access: Access, uid: Uid, body: Chat
 async def wake_twin(services: Services, access: Access, uid: Uid) -> None:
     """Load your twin if it sleeps, so that it answers your next message sooner."""
     await services.adapters.registry.get_person(uid)
-    await services.twin(uid).call(Twin.warm_up)
+    await services.twin(uid).call(Replier.warm_up)
 
 
 @route("POST /twin/{uid}/chat/stop", status=204, errors=[404])
@@ -190,7 +190,7 @@ async def stop_answers(services: Services, access: Access, uid: Uid, session_id:
     Each ends as `unanswered`. Your twin still learns from your messages, and finishes a command that it has begun.
     """
     await services.adapters.registry.get_person(uid)
-    await services.twin(uid).call(Twin.stop_replies, session_id)
+    await services.twin(uid).call(Replier.stop_replies, session_id)
 
 
 async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
@@ -319,7 +319,7 @@ async def _ask_twin(thread: ChatThread, message_id: str, services: Services, acc
     """
     asker = None if is_planner_id(thread.sender) else thread.sender
     with bind_cause(build_request_cause(access.caller, asker)):
-        answer = await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+        answer = await services.twin(thread.twin).call(Replier.reply, thread.session_id, message_id)
     return answer if thread.sender == thread.twin else replace(answer, cost=Cost())
 
 

@@ -11,7 +11,7 @@ from typing import Any, Literal, cast
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
-from actors.twin import Twin
+from actors.chatting.replier import Replier
 from parley.chat import append_receipts
 from parley.errors import RequestError
 from parley.events.imports import EntitiesFound
@@ -439,7 +439,9 @@ async def find_replaced_events(
     replaced = {}
     for message_id, turn in sent.items():
         if history in message_id and not message_id.startswith(current):
-            answer = await services.twin(uid).call(Twin.reply, session_id, message_id)  # also waits for its extraction
+            answer = await services.twin(uid).call(
+                Replier.reply, session_id, message_id
+            )  # also waits for its extraction
             if answer.kind != "command":
                 replaced[turn.transaction_id] = turn
     if not replaced:

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from functools import partial
 from itertools import batched
 
-from actors.twin import Twin
+from actors.representing.conflict_checker import ConflictChecker
 from memory.notifications.conflicts import ConflictStore
 from negotiation.plan.conflicts import RoomConflict
 from parley.errors import ServerError
@@ -57,7 +57,7 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
     Returns None if there is no conflict. Raises VoteError if the twin is unavailable.
     """
     adapters = services.adapters
-    ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
+    ask_twin = partial(services.twin(person).call, ConflictChecker.find_conflicts)
     return await room.find_conflict(person, ask_twin, adapters.journal, await adapters.plans.load(room.asked.project))
 
 

@@ -6,13 +6,14 @@ from copy import replace
 
 from pydantic import ConfigDict, Field
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.representing.brief import MemberBrief, TwinAnswer
 from actors.representing.comparison import BriefPoint, BriefQuote, ComparisonRequest
-from actors.twin import Twin
+from actors.representing.informant import Informant
 from memory.journal.project_context import ProjectNote
 from negotiation.questions.job import SUGGEST_QUESTIONS, SuggestedQuestions
 from negotiation.room_state.names import distinguish_names
-from offline.fallback import build_twin_jobs
+from offline import fallback
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
@@ -112,7 +113,7 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     async def ask(uid: str) -> MemberBrief:
         """Get this person's brief, on behalf of the caller."""
         caller = access.caller
-        return await services.twin(uid).call(Twin.brief, id, topic, body.period, caller.person, caller.program)
+        return await services.twin(uid).call(Informant.brief, id, topic, body.period, caller.person, caller.program)
 
     members = await ask_each(project.members, ask, MemberBrief, services)
 
@@ -121,7 +122,9 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     lines = {line.id: f"{decision.title}: {line.text}" for decision in decisions for line in decision.lines}
     views = ComparisonRequest(topic, description, members, lines)
     with bind_scope(project=id):
-        compared = await build_twin_jobs(services.adapters.model).compare_views(views)
+        model = services.adapters.model
+        jobs = LlmTwinJobs(model) if model else fallback.build_twin_jobs()
+        compared = await jobs.compare_views(views)
 
     notes = await list_context(services, access, id)
     facts = BriefFacts(
@@ -155,7 +158,7 @@ async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn
     async def ask(uid: str) -> TwinAnswer:
         """Put the question to this person's twin, on behalf of the caller."""
         caller = access.caller
-        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, caller.person, caller.program)
+        return await services.twin(uid).call(Informant.answer_inquiry, id, body.question, caller.person, caller.program)
 
     answers = await ask_each(people, ask, TwinAnswer, services)
     return InquiryOut(answers=answers, items=list(map(word_answer, answers)))

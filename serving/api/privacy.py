@@ -8,7 +8,8 @@ from pydantic import ConfigDict, Field
 from actors.knowing.profile.disclosure import DisclosureOut
 from actors.knowing.profile_editor import ProfileEditor
 from actors.knowing.twin_memory import TwinMemory
-from actors.twin import Twin
+from actors.representing.conflict_checker import ConflictChecker
+from actors.representing.explanations import Explanations
 from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.identity import ProjectId, RoomId, new_transaction
@@ -113,7 +114,7 @@ async def list_own_verdicts(services: Services, access: Access, uid: str, view: 
     descriptions = describe_entries(await twin.call(TwinMemory.profile, ids))
     evidence = await twin.call(TwinMemory.remove_forgotten, await load_evidence(services.adapters, uid, sorted(ids)))
     reasons = [OwnReason(description=descriptions.get(cited.id, ""), evidence=cited) for cited in evidence]
-    explanations = await twin.call(Twin.load_explanations, view.id, view.own.list_hidden_messages())
+    explanations = await twin.call(Explanations.load_explanations, view.id, view.own.list_hidden_messages())
     return [_present_verdict(option, verdict, reasons, explanations.get(option.id, "")) for option, verdict in judged]
 
 
@@ -182,7 +183,7 @@ async def _list_room_notices(
         if limit is not None:
             notices.append(await _report_overruled(uid, limit, room, winner, services))
 
-    for entry in await services.twin(uid).call(Twin.check_unused, question, holding):
+    for entry in await services.twin(uid).call(ConflictChecker.check_unused, question, holding):
         text = (
             f"The group chose “{winner.label}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "

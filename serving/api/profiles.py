@@ -17,7 +17,7 @@ from actors.knowing.profile.voice import measure_manner
 from actors.knowing.profile_editor import ProfileEditor
 from actors.knowing.twin_memory import TwinMemory
 from actors.representing.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
-from actors.twin import Twin
+from actors.self_test import SelfTest
 from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, SelftestResult
 from parley.attributes import Phrase
@@ -512,7 +512,7 @@ async def run_selftest(services: Services, access: Access, uid: Uid, body: Selft
         profile = await twin.call(TwinMemory.profile)
         facts = build_golden_set(profile)[-MAX_SELFTEST_FACTS:]
 
-    results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
+    results = [(await twin.call(SelfTest.examine, fact)).graded for fact in facts]
     if results:
         recall = fmean(result.recalled for result in results)
         await MetricsStore(services.adapters.postgres).record_evaluation("golden_recall", uid, recall)

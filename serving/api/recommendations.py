@@ -8,11 +8,13 @@ from uuid import uuid4
 from pydantic import ConfigDict, Field, model_validator
 
 from actors.advising.choices import record_choice, record_scores
+from actors.advising.recommender import Recommender
 from actors.advising.text import describe_advice, explain_advice, summarise_advice, word_for_group
 from actors.knowing.profile.citations import contains_words
 from actors.knowing.twin_memory import TwinMemory
 from actors.representing.brief import MemberBrief
-from actors.twin import Twin
+from actors.representing.conflict_checker import ConflictChecker
+from actors.representing.informant import Informant
 from parley.chat import GroupQuestion
 from parley.context import ContextCitation
 from parley.errors import RequestError
@@ -130,7 +132,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
     if body.project:
         request = await _add_project(request, body.project, person, services)
 
-    record = await services.twin(person.uid).call(Twin.recommend, request)
+    record = await services.twin(person.uid).call(Recommender.recommend, request)
     return await _present_ranking(record, person.uid, services)
 
 
@@ -203,7 +205,9 @@ async def _add_members(
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
         others,
-        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid, is_quick=True),
+        lambda uid: services.twin(uid).call(
+            Informant.brief, project.id, request.context, None, person.uid, is_quick=True
+        ),
         MemberBrief,
         services,
     )
@@ -251,7 +255,7 @@ async def _present_advice(advice: Advice, uid: str, services: Services) -> Recom
     ids = dict.fromkeys((*verdict.limits, *verdict.supporting, *verdict.against))
     evidence = await twin.call(TwinMemory.remove_forgotten, await load_evidence(services.adapters, uid, ids))
     by_quote = {quoted.quote: quoted for quoted in evidence}
-    limits = await twin.call(Twin.describe_evidence, verdict.limits) if verdict.limits else []
+    limits = await twin.call(ConflictChecker.describe_evidence, verdict.limits) if verdict.limits else []
 
     return Recommendation(
         option=advice.option.label,

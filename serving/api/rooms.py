@@ -11,7 +11,7 @@ from typing import Annotated, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from actors.twin import Twin
+from actors.representing.conflict_checker import ConflictChecker
 from memory.accounts.links import put_room_to_links
 from memory.journal.project_context import MessageStore
 from memory.journal.receipts import RoomTask
@@ -526,7 +526,9 @@ async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> O
     if not own.evidence:
         return own
     try:
-        described = await asyncio.wait_for(services.twin(person).call(Twin.describe_evidence, own.evidence), _TWIN_S)
+        described = await asyncio.wait_for(
+            services.twin(person).call(ConflictChecker.describe_evidence, own.evidence), _TWIN_S
+        )
     except ServerError, TimeoutError:
         return own
 

@@ -19,7 +19,7 @@ from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams
-from offline.fallback import guess_language
+from offline import fallback
 from parley.errors import LlmError, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
@@ -202,7 +202,7 @@ async def _check_search_model(settings: Settings, postgres: Postgres) -> DoctorF
 
     model = settings.embedding.model
     texts = await PostgresIndex(postgres).sample_texts(_SAMPLED_TEXTS)
-    languages = [language for text in texts if (language := guess_language(text))]
+    languages = [language for text in texts if (language := fallback.guess_language(text))]
     if model != ENGLISH_ENCODER.name or 2 * languages.count("en") >= len(languages):
         return DoctorFinding("ok", "search model", model)
 

@@ -17,7 +17,8 @@ from itertools import batched
 from actors.hosting.directory import TwinHandle
 from actors.knowing.profile.obstacles import may_cause_conflict
 from actors.knowing.twin_memory import TwinMemory
-from actors.twin import Twin
+from actors.representing.conflict_checker import ConflictChecker
+from actors.representing.representative import Representative
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
 from negotiation.debate.state import Debate
@@ -123,7 +124,7 @@ class ConflictNotifier:
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
         """
-        digest = await self.twin(person).call(Twin.digest_stated_limits)
+        digest = await self.twin(person).call(ConflictChecker.digest_stated_limits)
         checked = await self.store.get_checked(person)
         stated = [event.statement.value for event in events if isinstance(event, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
@@ -166,7 +167,7 @@ class ConflictNotifier:
         Args:
             told: The causes of which they have already been notified.
         """
-        ask_twin = partial(self.twin(person).call, Twin.find_conflicts)
+        ask_twin = partial(self.twin(person).call, ConflictChecker.find_conflicts)
         now = self.clock.now()
         conflict = None
         try:
@@ -299,7 +300,7 @@ class RecountScheduler:
             return reading.is_long
 
         draft = DraftToJudge(options=tuple(options), is_proposal=history.get_config().has_debate)
-        is_in_doubt = has_unread and await self.twin(check.person).call(Twin.may_need_unread, question, draft)
+        is_in_doubt = has_unread and await self.twin(check.person).call(Representative.may_need_unread, question, draft)
         return check.has_unread != is_in_doubt
 
     async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
@@ -358,7 +359,7 @@ class RecountScheduler:
         check = debate.get_check(person)
         if check is None or not any(_may_touch(event, debate, person) for event in news):
             return False
-        return await self.twin(person).call(Twin.digest_limits) != check.limits_version
+        return await self.twin(person).call(Representative.digest_limits) != check.limits_version
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Return whether a twin would now judge a poll's options differently, or code may list other days.
@@ -377,7 +378,7 @@ class RecountScheduler:
             briefing=await load_briefing(self.project, config),
             cited=Debate(history).list_cited(person),
         )
-        now = await self.twin(person).call(Twin.preview_verdicts, question)
+        now = await self.twin(person).call(Representative.preview_verdicts, question)
         has_new_calendar = now.limits_version != before.limits_version and bool(history.current.days)
         return has_new_calendar or has_changed(before, now)
 

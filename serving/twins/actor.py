@@ -5,12 +5,16 @@ from collections.abc import Callable
 from dataclasses import dataclass, fields
 from typing import Any
 
+from actors.chatting.job import LlmAnswerer
 from actors.hosting.dependencies import TwinDependencies
 from actors.hosting.host import TwinHost
+from actors.hosting.jobs import LlmTwinJobs
 from actors.hosting.remote import Invocation
 from actors.hosting.runtime import Actor
 from actors.hosting.tracing import TracedModel, get_traceparent, start_tracing
-from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from actors.representing.judging.llm import LlmMatcher
+from ingestion.extraction.job import LlmExtractor
+from offline import fallback
 from parley.llm.cached import meter_and_cache
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel, Embedder
@@ -75,13 +79,14 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
 
 
 def build_local_dependencies(settings: Settings, model: ChatModel | None, embedder: Embedder) -> dict[str, Any]:
-    """Build the fields of `TwinDependencies` that always run in the twin's process."""
+    """Build the fields of `TwinDependencies` that always run in the twin's process, such as those that call the LLM."""
+    evidence_tokens = settings.model.evidence_tokens
     return {
         "clock": settings.clock,
-        "extractor": build_extractor(model),
-        "matcher": build_matcher(model),
-        "jobs": build_twin_jobs(model, settings.room),
-        "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
+        "extractor": LlmExtractor(model) if model else fallback.build_extractor(),
+        "matcher": LlmMatcher(model) if model else fallback.build_matcher(),
+        "jobs": LlmTwinJobs(model, settings.room.thresholds) if model else fallback.build_twin_jobs(),
+        "answerer": LlmAnswerer(model, evidence_tokens) if model else fallback.build_answerer(embedder),
         "default_mode": "speak_for_me" if settings.auth.issuer is None else None,
         "releases_all": False,
     }

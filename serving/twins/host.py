@@ -24,7 +24,6 @@ from memory.metrics import MetricsStore
 from memory.notifications.inbox import InboxStore
 from negotiation.questions.advice import AdviceReader
 from negotiation.rooms import Rooms
-from offline.fallback import build_parser
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
@@ -141,7 +140,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         people=adapters.registry,
         rooms=Rooms(adapters.journal, adapters.clock),
         publish=adapters.streams.publish,
-        request_reader=AdviceReader(build_parser(adapters.model)),
+        request_reader=AdviceReader(adapters.parser),
         find_decisions=adapters.plans.find_for_chat,
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,

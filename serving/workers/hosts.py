@@ -21,7 +21,6 @@ from negotiation.debate.queue import PassQueue
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.room_state.journal import RoomJournal, find_opening
-from offline.fallback import build_mediator, build_parser
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.llm.cause import bind_cause
@@ -232,8 +231,8 @@ class HostedRoomFactory:
                 config,
                 {},
                 journal,
-                mediator=build_mediator(adapters.model),
-                parser=build_parser(adapters.model),
+                mediator=adapters.mediator,
+                parser=adapters.parser,
                 project=ProjectContextService(adapters),
                 learner=_build_learner(adapters),
                 load_twins=partial(_load_twins, adapters, twins, config),

@@ -12,7 +12,7 @@ from actors.knowing.profile.golden import build_golden_set
 from actors.knowing.profile.summaries import summarise_session
 from actors.knowing.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.knowing.twin_memory import TwinMemory
-from actors.twin import Twin
+from actors.self_test import SelfTest
 from ingestion.events.upload import shorten_key
 from ingestion.events.versions import ItemVersion, decide_versions, hash_parts
 from ingestion.pipeline import DONE, JobOutcome
@@ -137,14 +137,14 @@ async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float
     """Quiz a twin on its latest entries and its person's latest votes. Return the scores by measure."""
     profile = await twin.call(TwinMemory.profile)
     sample = build_golden_set(profile)[-SAMPLE_SIZE:]
-    facts = [(await twin.call(Twin.examine, fact)).graded for fact in sample]
+    facts = [(await twin.call(SelfTest.examine, fact)).graded for fact in sample]
 
     subjects = dict.fromkeys(choice.subject.partition("#")[0] for choice in profile.decisions.values())
     rooms = [subject for subject in subjects if subject.startswith("room/")]
     votes: list[float] = []
     for room in rooms[-SAMPLE_SIZE:]:
         if opening := await find_opening(journal, room):
-            votes += await twin.call(Twin.examine_votes, opening.event.config.question)
+            votes += await twin.call(SelfTest.examine_votes, opening.event.config.question)
 
     return {
         "golden_recall": [fact.recalled for fact in facts],

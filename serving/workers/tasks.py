@@ -15,6 +15,7 @@ from ingestion.connectors.kinds import Connectors
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
+from ingestion.extraction.job import LlmExtractor
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import load_parsers
@@ -25,7 +26,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileKey, FilePreview, FileRun, ReadingChoice
-from offline.fallback import build_extractor
+from offline import fallback
 from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -140,7 +141,9 @@ class Dispatcher:
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
         """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
-        reader = QueueReader(build_ingestion_stores(self._adapters), person, build_extractor(model))
+        reader = QueueReader(
+            build_ingestion_stores(self._adapters), person, LlmExtractor(model) if model else fallback.build_extractor()
+        )
         twin = RemoteReadingTwin(self._twins.twin(person))
         try:
             if await reader.read_messages(twin):

@@ -5,9 +5,9 @@ import logging
 from collections.abc import Sequence
 from copy import replace
 
+from actors.advising.recommender import Recommender
 from actors.advising.watching import WatchRequest
 from actors.hosting.directory import Directory
-from actors.twin import Twin
 from memory.journal.watches import NewsEvent, Watch, WatchStore
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, ServerError
 from parley.events.chat import MessageAnswered, MessageSent
@@ -66,7 +66,7 @@ async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> None
     request = await _build_request(watch, events, plan, adapters, twins)
     try:
         with bind_cause(Cause(watch.person, max_share=BUDGET_SHARE)):
-            record = await twins.twin(watch.person).call(Twin.watch, request)
+            record = await twins.twin(watch.person).call(Recommender.watch, request)
     except (LlmRefusal, LlmTooLarge, LlmUnusable) as error:  # The same news would fail again, and hold up all later.
         log.warning("a watch skips its news", extra={"twin": watch.person, "error": type(error).__name__})
         record = None
@@ -87,7 +87,9 @@ async def _build_request(
     """Gather the words of the news, and all else that a twin needs to judge it."""
     project = watch.project
     ids = [event.id for event in events if event.kind not in ("preference_stated", "plan_amended")]
-    texts = {text.id: text for text in await twins.twin(watch.person).call(Twin.read_project_texts, project, ids)}
+    texts = {
+        text.id: text for text in await twins.twin(watch.person).call(Recommender.read_project_texts, project, ids)
+    }
     texts |= _cite_decisions(plan)
     news = [texts[event.id] for event in events if event.id in texts]
     news = [replace(text, quote=text.quote[:_TEXT_CHARS]) for text in news]

@@ -9,7 +9,8 @@ from actors.hosting.remote import Invocation
 
 def make_handle(twin: object) -> TwinHandle:
     async def call(_person: str, method: Any, *args: object, **kwargs: object) -> object:
-        return await Invocation(method.__name__, args, kwargs, find_part(method)).run(twin)
+        receiver = getattr(twin, find_part(method) or "", twin)  # A stand-in may have the method itself.
+        return await Invocation(method.__name__, args, kwargs).run(receiver)
 
     directory: Any = SimpleNamespace(call=call)
     return TwinHandle(getattr(twin, "person", ""), directory)

@@ -91,7 +91,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         await group.allow_everything(person)
     now = group.world.clock.now()
     profile = await group.twins["ana"].memory.profile()
-    briefs = [await twin.brief(PROJECT, "Dinner") for twin in group.twins.values()]
+    briefs = [await twin.informant.brief(PROJECT, "Dinner") for twin in group.twins.values()]
     question = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().question
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")

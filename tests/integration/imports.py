@@ -5,10 +5,10 @@ from typing import Any
 
 from actors.hosting.dependencies import Principal
 from actors.twin import Twin
+from ingestion.extraction.job import LlmExtractor
 from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
 from memory.retrieval.catalogue import is_history
-from offline.fallback import build_extractor
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
@@ -69,9 +69,7 @@ async def read_batch(
     twin = twin or Twin(
         Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies()
     )  # It only reads: no lease.
-    return await QueueReader(build_ingestion_stores(harness.adapters), uid, build_extractor(model)).read_files(
-        twin.memory
-    )
+    return await QueueReader(build_ingestion_stores(harness.adapters), uid, LlmExtractor(model)).read_files(twin.memory)
 
 
 async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None, twin: Twin | None = None) -> None:

@@ -100,7 +100,7 @@ class Member:
     async def say(self, text: str) -> str:
         id = f"{self.wait():%Y%m%d}"
         await self.harness.say(self.uid, text, "s", id)
-        return (await self.twin.reply("s", id)).full_text
+        return (await self.twin.replier.reply("s", id)).full_text
 
     async def enter(self, value: Diet, replaces: str | None = None) -> None:
         now = self.wait()
@@ -130,7 +130,7 @@ class Member:
 
     async def list_used(self) -> list[str]:
         await self.twin.memory.refresh()
-        policy = await self.twin.editor.load_policy("any")
+        policy = await self.twin.policies.load("any")
         return sorted(entry.describe().replace("Likes", "Loves") for entry in policy.profile.current)
 
 

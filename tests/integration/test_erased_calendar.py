@@ -5,14 +5,16 @@ from pathlib import Path
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.reader import Reader
 from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomView
-from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.rooms.debate import DisclosureChange
 from parley.testing import ScriptedLlm
 from serving.erasure.receipts import ErasureTarget
@@ -49,11 +51,13 @@ async def test_days_away_reach_only_the_mediator_and_are_erased_with_their_calen
     await IngestionPipeline(build_ingestion_stores(adapters)).import_file(file)
 
     llm = ScriptedLlm()
-    ana = await harness.activate("ana", jobs=build_twin_jobs(llm), matcher=build_matcher(llm))
+    ana = await harness.activate("ana", jobs=LlmTwinJobs(llm), matcher=LlmMatcher(llm))
     await ana.editor.change_disclosure(DisclosureChange(project="p", mode="speak_for_me"), "t")
     config = make_config(("ana", "ben"), {"period": {"start": "2026-07-01", "end": "2026-07-31"}}, model="scripted")
     journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
-    await Room(config, {"ana": ana, "ben": Debater("ben")}, journal, PlainTeam, mediator=build_mediator(llm)).run()
+    await Room(
+        config, {"ana": ana.representative, "ben": Debater("ben")}, journal, PlainTeam, mediator=LlmMediator(llm)
+    ).run()
 
     events = await adapters.journal.read("room/r1")
     assert llm.list_prompts("MediatorText", AWAY)

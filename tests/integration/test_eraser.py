@@ -67,9 +67,9 @@ async def test_every_table_is_classified(harness: TwinHarness, fresh_database: s
 async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness, source: str) -> None:
     await create_person(harness, uid := f"spared-{source}", "I'm allergic to lupins and mustard. The shed is locked.")
     await harness.say(uid, "Forget what I said about mustard.", "s", "0")
-    await harness.twins[uid].reply("s", "0")
+    await harness.twins[uid].replier.reply("s", "0")
     await harness.say(uid, "1", "s", "1")
-    assert "I still know" in (await harness.twins[uid].reply("s", "1")).text
+    assert "I still know" in (await harness.twins[uid].replier.reply("s", "1")).text
     await harness.project_everything()
     await make_eraser(harness, rewrite_after_s=3600).catch_up()  # The request itself cannot be undone.
     await harness.activate(uid)
@@ -142,7 +142,7 @@ async def test_a_secret_outlasts_the_request_for_secrecy(harness: TwinHarness, i
         twin = await harness.activate(uid)
         for id, message in zip("ab", messages, strict=True):
             await harness.say(uid, message, "talk", id)
-            await twin.reply("talk", id)
+            await twin.replier.reply("talk", id)
         await harness.project_everything()
     sent = await harness.adapters.journal.read_kinds(twin_address(uid), [MessageSent])
     request = str(sent[-1].id)
@@ -363,7 +363,7 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
     for id, message in enumerate(("Forget what I said about rowing.", "undo")):
         await harness.project_everything()
         await harness.say("wanda", message, "s", str(id))
-        await twin.reply("s", str(id))
+        await twin.replier.reply("s", str(id))
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     await harness.activate("wanda")  # anew, as after any erasure
     await harness.project_everything()
@@ -402,7 +402,7 @@ async def test_forgetting_goes_by_citations_and_erasure_by_prompts(
     else:
         for number, text in enumerate(["Forget what I said about olives.", "Thanks."]):
             await harness.say(uid, text, "s", str(number))
-            await harness.twins[uid].reply("s", str(number))
+            await harness.twins[uid].replier.reply("s", str(number))
         await eraser.catch_up()
     await harness.activate(uid)
 
@@ -422,7 +422,7 @@ async def test_searches_go_with_the_context_that_their_writer_read(harness: Twin
 async def test_cached_searches_go_with_their_asker(harness: TwinHarness, fresh_database: str) -> None:
     await create_person(harness, "asked", "I love olives.")
     project = await harness.project("inquiry", "asked", await harness.person("asker"))
-    await harness.twins["asked"].answer_inquiry(project, "Olives?", "asker")
+    await harness.twins["asked"].informant.answer_inquiry(project, "Olives?", "asker")
 
     with psycopg.connect(fresh_database, autocommit=True) as connection:
         connection.execute("INSERT INTO model_answer VALUES ('asked', 'key', 'searches', 't')")

@@ -60,7 +60,7 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         twin = await harness.activate(uid)
         assert [memory.text for memory in await twin.memory.search_memories("kayak boathouse", 1)] == [KAYAK]
         await harness.say(uid, "Where is the kayak?", session, "1")
-        evidence = (await twin.reply(session, "1")).evidence[0]
+        evidence = (await twin.replier.reply(session, "1")).evidence[0]
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
         assert event
         assert (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)

@@ -5,9 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
+from ingestion.extraction.job import LlmExtractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
-from offline.fallback import build_extractor, build_twin_jobs
 from parley.identity import person_group
 from parley.testing import ScriptedLlm
 from serving.workers.ingestion_composition import build_ingestion_stores
@@ -39,13 +40,13 @@ async def test_each_message_and_each_entry_is_embedded_once(
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         llm = ScriptedLlm()
         uid = await harness.person("embla")
-        twin = await harness.activate(uid, jobs=build_twin_jobs(llm))
+        twin = await harness.activate(uid, jobs=LlmTwinJobs(llm))
         stores = build_ingestion_stores(harness.adapters)
         export = build_file("export", uid, *(f"I love {subject}." for subject in SUBJECTS))
 
         await IngestionPipeline(stores).import_file(await receive(harness, uid, export))
         await harness.project_everything()
-        reader = QueueReader(stores, uid, build_extractor(llm))
+        reader = QueueReader(stores, uid, LlmExtractor(llm))
         while await reader.read_files(twin.memory):
             pass
         await harness.project_everything()

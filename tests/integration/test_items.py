@@ -254,7 +254,7 @@ async def test_twin_restart_keeps_writing_style_memory(harness: TwinHarness) -> 
     await load_knowledge(harness, uid)
     await harness.say(uid, "Which trail?", "s", "m")
     twin = await harness.activate(uid)
-    await twin.reply("s", "m")
+    await twin.replier.reply("s", "m")
 
     with patch.object(harness.memory_store, "forget", side_effect=AssertionError("it is written anew")):
         await twin.memory.observe([])

@@ -5,11 +5,11 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
+from ingestion.extraction.job import LlmExtractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
-from offline.fallback import build_extractor
 from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
@@ -103,9 +103,9 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
         place = await receive(harness, uids[form], build_file(form, uids[form], text))
         await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(place)
         await drain(harness, uids[form], model)
-    twin = await harness.activate(uids["chat"], extractor=build_extractor(model))
+    twin = await harness.activate(uids["chat"], extractor=LlmExtractor(model))
     await harness.say(uids["chat"], text, "s", "m")
-    await twin.reply("s", "m")
+    await twin.replier.reply("s", "m")
     chat, note, export = [
         [(statement.value, statement.quote, statement.origin) for statement in await load_statements(harness, uid)]
         for uid in uids.values()

@@ -60,7 +60,7 @@ async def test_a_message_is_projected_with_its_answer_or_after_a_wait(
 
         await harness.say("ana", "Anybody there?", "s", "m1")
         assert await count_pending_after(3600) == 1
-        await twin.reply("s", "m1")
+        await twin.replier.reply("s", "m1")
         assert await count_pending_after(3600) == 0
 
         await harness.say("ana", "Still there?", "s", "m2")

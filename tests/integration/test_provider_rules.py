@@ -14,8 +14,8 @@ import httpx
 import pytest
 
 from ingestion.entities.llm import GeminiExtractor
+from ingestion.extraction.job import LlmExtractor
 from negotiation.debate.prompts import PROPOSE_RULES, compose_instructions
-from offline.fallback import build_extractor
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
@@ -205,7 +205,7 @@ async def test_an_import_that_the_server_cuts_is_read_in_parts(connect: Connect)
     server, model = connect(LOCAL, '{"statements": []}')
     server.window = 4096
     diary = SourceText(text="Sesame closes my throat.\n\n" + "We went for a walk.\n\n" * 600, written_at=NOW)
-    await build_extractor(model).extract([diary], Author(uid="ana", name="Ana"), ())
+    await LlmExtractor(model).extract([diary], Author(uid="ana", name="Ana"), ())
     whole = [prompt for prompt, output in zip(server.prompts, server.outputs, strict=True) if output.read != 2048]
     assert "Sesame closes my throat." in str(whole)
 

@@ -53,7 +53,7 @@ async def populate(harness: TwinHarness) -> None:
             await harness.upload(uid, name, text)
     await harness.upload("saul", "tent.md", "Date: 2026-05-03\n\nThe tent is in my cellar.\n", "rebuilt-trip")
     await harness.say("rita", "I'm allergic to kiwi now.", "s", "m1")
-    await harness.twins["rita"].reply("s", "m1")
+    await harness.twins["rita"].replier.reply("s", "m1")
     note = NoteAdded(text="The ferry leaves at nine.")
     at = harness.adapters.clock.now()
     context = NewEvent(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
@@ -104,7 +104,7 @@ async def collect_answers(harness: TwinHarness, session: str) -> list[tuple[str,
     for index, question in enumerate(QUESTIONS):
         for uid in PEOPLE:
             await harness.say(uid, question, session, f"m{index}", sender="saul" if uid == "rita" else None)
-            answer = await harness.twins[uid].reply(session, f"m{index}")
+            answer = await harness.twins[uid].replier.reply(session, f"m{index}")
             responses.append((answer.text, [evidence.id for evidence in answer.evidence], answer.missing_sources))
     await harness.project_everything()
     return responses
@@ -139,7 +139,7 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
 
     await harness.say("rita", "Still there?", "s", "m9")
     with pytest.raises(Fenced):
-        await older["rita"].reply("s", "m9")
+        await older["rita"].replier.reply("s", "m9")
 
 
 async def test_a_graph_that_lacks_a_plan_gets_it(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -218,6 +218,6 @@ async def test_a_correction_in_the_chat_keeps_one_that_was_made_meanwhile(
     commit = twin.editor.commit
     monkeypatch.setattr(twin.editor, "commit", correct_first)
     await club.harness.say("ana", "Keep what I said about rowing private.", "s", "1")
-    await twin.reply("s", "1")
+    await twin.replier.reply("s", "1")
     [corrected] = [known for known in (await twin.memory.profile()).entries if known.id == entry]
     assert (corrected.confidential, corrected.unused) == (True, True)

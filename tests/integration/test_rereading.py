@@ -142,7 +142,7 @@ async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Ow
     adapters = owner.harness.adapters
     await owner.twin.editor.change_disclosure(DisclosureChange(project=project, mode="speak_for_me"), "t")
     await owner.import_offline("note", JAZZ, OPERA, project=project)
-    posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.editor.load_policy(project), "")
+    posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.policies.load(project), "")
     said = Disclosed(record=DisclosureRecord(project=project, room="r", audience=(), named=[x.id for x in posts]))
     new = NewEvent(stream=f"twin/{owner.uid}", key="said", occurred_at=adapters.clock.now(), event=said)
     await adapters.journal.append([new], "t")

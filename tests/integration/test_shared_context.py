@@ -8,10 +8,10 @@ from typing import Any, cast
 import pytest
 import pytest_asyncio
 
+from actors.chatting.job import LlmAnswerer
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.twins.turns import PlainTeam
-from offline.fallback import build_answerer
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
@@ -44,12 +44,12 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
         "ilse",
-        answerer=build_answerer(cast(Any, model), harness.embedder),
+        answerer=LlmAnswerer(cast(Any, model)),
         find_decisions=harness.plans.find_for_chat,
         clock=later,
     )
     await harness.say("ilse", question, session, "1")
-    await twin.reply(session, "1")
+    await twin.replier.reply(session, "1")
     return [evidence for evidence in read_items(model.prompts[0]) if containing in str(evidence)]
 
 

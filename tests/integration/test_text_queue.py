@@ -14,6 +14,8 @@ import pytest
 import pytest_asyncio
 
 from actors.chatting.confirmation import MESSAGE_WAITS, PART_NOT_READ
+from actors.hosting.jobs import LlmTwinJobs
+from ingestion.extraction.job import LlmExtractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
 from ingestion.steps.replacing import answer_replacement
@@ -24,7 +26,7 @@ from memory.postgres import Connection
 from negotiation.commands import CastVote
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal, build_submission_events
-from offline.fallback import build_extractor, build_twin_jobs
+from offline import fallback
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.imports import FilesLinked, ItemImported
 from parley.events.project import PassageShared
@@ -91,8 +93,8 @@ class Writer(Owner):
 
     async def activate(self, model: FlakyModel | None, **overrides: object) -> None:
         dependencies = {
-            "jobs": build_twin_jobs(model),
-            "extractor": build_extractor(model),
+            "jobs": LlmTwinJobs(model) if model else fallback.build_twin_jobs(),
+            "extractor": LlmExtractor(model) if model else fallback.build_extractor(),
             "check_imports": self.harness.adapters.documents.check_imports,
             "is_importing": self.harness.adapters.documents.has_unfinished_import,
             "queue_messages": lambda _, ids: self.queue.add_messages(ids),
@@ -124,19 +126,23 @@ class Writer(Owner):
                 await self.append(WordsPosted(project=self.project, text=text))
         elif form == "chat":
             await self.harness.say(self.uid, " ".join(texts), "s", "m")
-            assert MESSAGE_WAITS in (await self.twin.reply("s", "m")).full_text
+            assert MESSAGE_WAITS in (await self.twin.replier.reply("s", "m")).full_text
         else:
             await self.upload(form, *texts)
         await self.harness.project_everything()
 
     async def step(self) -> None:
         await QueueReader(
-            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model)
+            build_ingestion_stores(self.harness.adapters),
+            self.uid,
+            LlmExtractor(self.model) if self.model else fallback.build_extractor(),
         ).read_files(self.twin.memory)
 
     async def drain(self, *, has_llm: bool = True) -> None:
         reader = QueueReader(
-            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model if has_llm else None)
+            build_ingestion_stores(self.harness.adapters),
+            self.uid,
+            LlmExtractor(self.model) if has_llm and self.model else fallback.build_extractor(),
         )
         twin = self.twin.memory
         while await reader.read_messages(twin) or await reader.read_files(twin):
@@ -214,7 +220,7 @@ async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writ
 
     async def ask_as_guest(session: str) -> str:
         await ana.harness.say(ana.uid, "What about sushi?", session, "m", sender=bo)
-        return (await ana.twin.reply(session, "m")).model_dump_json()
+        return (await ana.twin.replier.reply(session, "m")).model_dump_json()
 
     with pytest.raises(LlmUnavailable):
         await ana.drain()
@@ -290,7 +296,7 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
 @pytest.mark.parametrize("is_down", [False, True])
 async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Writer, is_down: bool) -> None:
     adapters = ana.harness.adapters
-    twins = {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
+    twins = {ana.uid: ana.twin.representative, "ben": ScriptedTwin("ben", {"peanuts": 5})}
     config = make_config(
         tuple(twins), {"wait_for_people": True, "topics": ["food"], "lists": [make_list("snack", "peanuts", "apples")]}
     )
@@ -493,7 +499,7 @@ async def test_a_dropped_limit_brings_the_confirmation(ana: Writer, form: str, m
     monkeypatch.setattr(ana.model, "complete", ScriptedExtraction(*[answer] * 4).complete)
     if form == "chat":
         await ana.harness.say(ana.uid, f"{SUSHI} {limit}", "s", "m")
-        assert PART_NOT_READ in (await ana.twin.reply("s", "m")).full_text
+        assert PART_NOT_READ in (await ana.twin.replier.reply("s", "m")).full_text
     elif form == "edit":
         first = await ana.upload("note", f"{SUSHI} {limit}", *FILLER)
         await ana.drain()
@@ -543,7 +549,7 @@ async def test_a_waiting_file_reaches_a_second_project_once_it_is_read(ana: Writ
 
 
 async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Writer) -> None:
-    offline = build_extractor(None)
+    offline = fallback.build_extractor()
 
     async def extract(*arguments: Any) -> Extraction:
         found = await offline.extract(*arguments)
@@ -605,7 +611,9 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
             await writer.write("posts", SUSHI)
             jobs.create_task(
                 QueueReader(
-                    build_ingestion_stores(harness.adapters), writer.uid, build_extractor(writer.model)
+                    build_ingestion_stores(harness.adapters),
+                    writer.uid,
+                    LlmExtractor(writer.model) if writer.model else fallback.build_extractor(),
                 ).read_messages(writer.twin.memory)
             )
         await all_blocked.wait()

@@ -74,10 +74,10 @@ async def test_older_instance_is_fenced(harness: TwinHarness) -> None:
     with pytest.raises(Fenced):
         await older.memory.observe(events)
     with pytest.raises(Fenced):
-        await older.reply("s", "m1")
+        await older.replier.reply("s", "m1")
     assert await list_turns(harness, uid) == [("m1", "person")]
     assert await newer.memory.observe(events) == events[-1].version + 1  # It also journals the message's extraction.
-    assert "sardines" in (await newer.reply("s", "m1")).text
+    assert "sardines" in (await newer.replier.reply("s", "m1")).text
     assert await list_turns(harness, uid) == [("m1", "person"), ("m1", "twin")]
 
 
@@ -87,18 +87,18 @@ async def test_messages_of_a_session_are_answered_in_the_order_they_were_sent(ha
     for message in ("m1", "m2", "m3"):
         await harness.say(uid, QUESTION, "s", message)
     await harness.say(uid, QUESTION, "another", "m4")
-    last = await twin.reply("s", "m3")
+    last = await twin.replier.reply("s", "m3")
     answered = [message for message, role in await list_turns(harness, uid) if role == "twin"]
     assert answered == ["m1", "m2", "m3"]
-    assert await twin.reply("s", "m3") == last
-    assert await twin.reply("s", "m1") == await (await harness.activate(uid)).reply("s", "m1")
+    assert await twin.replier.reply("s", "m3") == last
+    assert await twin.replier.reply("s", "m1") == await (await harness.activate(uid)).replier.reply("s", "m1")
     assert [message for message, role in await list_turns(harness, uid) if role == "twin"] == ["m1", "m2", "m3"]
 
 
 async def test_a_message_that_is_not_in_the_journal_cannot_be_answered(harness: TwinHarness) -> None:
     twin = await harness.activate(await harness.person("lonely"))
     with pytest.raises(RetrievalError, match="no message m9"):
-        await twin.reply("s", "m9")
+        await twin.replier.reply("s", "m9")
 
 
 async def test_answer_reports_unavailable_graph(harness: TwinHarness, tmp_path: Path) -> None:
@@ -108,7 +108,7 @@ async def test_answer_reports_unavailable_graph(harness: TwinHarness, tmp_path: 
     unavailable = open_graph(str(tmp_path / "no.sock"), harness.embedder, harness.adapters.clock)
     twin = await harness.activate(uid, graph=unavailable)
     await harness.say(uid, QUESTION, "s", "m1")
-    answer = await twin.reply("s", "m1")
+    answer = await twin.replier.reply("s", "m1")
     assert "sardines" in answer.text
     assert answer.missing_sources == ("facts",)
     await unavailable.close()
@@ -122,7 +122,7 @@ async def test_answer_reports_unavailable_memories(harness: TwinHarness, tmp_pat
     unavailable = Mem0Store(nowhere, harness.embedder, harness.adapters.clock, deadline_s=0.1)
     twin = await harness.activate(uid, memory_store=unavailable)
     await harness.say(uid, QUESTION, "s", "m1")
-    answer = await twin.reply("s", "m1")
+    answer = await twin.replier.reply("s", "m1")
     assert "sardines" in answer.text
     assert answer.missing_sources == ("memories",)
 

@@ -95,7 +95,10 @@ class Member:
     async def count(self) -> RoomState:
         """Run the room, and return it as Ben sees it."""
         adapters = self.harness.adapters
-        twins = {self.uid: self.twin, "ben": ScriptedTwin("ben", {self.options[1]: 5, self.options[2]: 3})}
+        twins = {
+            self.uid: self.twin.representative,
+            "ben": ScriptedTwin("ben", {self.options[1]: 5, self.options[2]: 3}),
+        }
         config = make_config(
             tuple(twins), {"wait_for_people": self.waits_for_people, "lists": [make_list(*self.options)]}, keyless=True
         )
@@ -211,7 +214,7 @@ async def test_a_decision_is_not_counted_again_once_all_is_read(ana: Member) -> 
 async def test_a_note_brings_no_question_and_no_verdicts(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
     ana.waits_for_people = True
     await ana.count()
-    judge = AsyncMock(wraps=ana.twin._judge.judge)
+    judge = AsyncMock(wraps=ana.twin.representative._judge.judge)
     monkeypatch.setattr(Judge, "judge", judge)
 
     await ana.upload(build_file("note", ana.uid, "It rained."))
@@ -245,7 +248,7 @@ async def test_only_a_new_limit_costs_verdicts_during_a_history(ana: Member, mon
     await ana.find(PEANUTS)
     assert (await ana.count()).result.ruled_out == ("peanuts",)
 
-    judge = AsyncMock(wraps=ana.twin._judge.judge)
+    judge = AsyncMock(wraps=ana.twin.representative._judge.judge)
     monkeypatch.setattr(Judge, "judge", judge)
     await ana.find(PEANUTS)
     await ana.find(Preference(subject="apples", score=1))

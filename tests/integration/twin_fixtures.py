@@ -19,7 +19,7 @@ from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from memory.retrieval.mem0_store import Mem0Store
 from negotiation.rooms import Rooms
-from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from offline import fallback
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.people import Person as Registered
@@ -69,10 +69,10 @@ class TwinHarness:
             rooms=Rooms(adapters.journal, adapters.clock),
             clock=adapters.clock,
             publish=discard,
-            extractor=build_extractor(None),
-            matcher=build_matcher(None),
-            jobs=build_twin_jobs(None),
-            answerer=build_answerer(None, self.embedder),
+            extractor=fallback.build_extractor(),
+            matcher=fallback.build_matcher(),
+            jobs=fallback.build_twin_jobs(),
+            answerer=fallback.build_answerer(self.embedder),
         )
         return replace(dependencies, **overrides)
 
@@ -109,7 +109,7 @@ class TwinHarness:
     async def read_offline(self, uid: str) -> None:
         """Read a person's queued files without an LLM."""
         twin = Twin(Principal(uid, uid.title(), (), "UTC"), self.build_dependencies())  # It only reads: no lease.
-        reader = QueueReader(build_ingestion_stores(self.adapters), uid, build_extractor(None))
+        reader = QueueReader(build_ingestion_stores(self.adapters), uid, fallback.build_extractor())
         while await reader.read_files(twin.memory):
             pass
 

@@ -1,4 +1,4 @@
-"""The privacy rules of a twin: who may hear what about its person, and what to withdraw when that changes.
+"""The privacy rules of a twin: who may hear what about its person.
 
 A profile consists of *entries*, each one thing that the person has stated. An entry has an *audience*: `group` (the
 project's people), `mediator` (only a debate's mediator, in confidence) or `self` (nobody else). Its *source*, such as
@@ -6,18 +6,15 @@ an upload or the chat, must also be *released* to a project before the group hea
 `DisclosurePolicy.find_audience` combines these. Callers must also check the policy's `mode`, since a twin that may only
 vote passes on no entry at all.
 
-`Twin` gets a policy for each request from `ProfileEditor.load_policy`, and passes it to
+A twin gets a policy for each request from `actors/knowing/policies.py`, and passes it to
 `actors/representing/speaking.py` and `actors/representing/judging/judge.py`. Read those next.
-
-The last three functions serve `TwinMemory.withdraw_restricted` in `actors/knowing/twin_memory.py`. They compare what
-rooms were told with what is allowed now. So they cover every way of forgetting or restricting, and a crash only delays
-a withdrawal. An entry that a newer statement has merely replaced is not withdrawn.
 """
 
-from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from copy import replace
+from dataclasses import dataclass, field
 from functools import cache, cached_property
+from typing import Self
 
 from pydantic import Field
 
@@ -25,11 +22,8 @@ from actors.knowing.profile.bookings import list_competing, select_other_duties
 from actors.knowing.profile.fold import ProfileFold, drop_credential_entries
 from actors.knowing.profile.selection import select_for_project, select_for_question
 from actors.knowing.profile.sources import ReleaseChoice
-from actors.knowing.profile.told import Told
 from actors.knowing.profile.voice import build_style_prompt
 from parley.events.imports import NEVER
-from parley.events.twin import Disclosed, DisclosureWithdrawn
-from parley.journal import StoredEvent, select_events
 from parley.posts import derive_post_id
 from parley.profile.base import Audience
 from parley.profile.caching import cache_per_profile
@@ -43,12 +37,9 @@ from parley.profile.sources import COMMENT, CONVERSATION, TOLD
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.wording import fill_wording
-from parley.records import Evidence, Value
-from parley.rooms.debate import Message, Reach, Source, SpeakingMode, Withdrawal
+from parley.records import Value
+from parley.rooms.debate import Message, Source, SpeakingMode
 from parley.rooms.question import RoomQuestion
-
-_BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
-_BY_MODE = {"only_vote": Reach.NOBODY, "speak_for_me": Reach.POSTED, "settle_for_me": Reach.POSTED}
 
 
 class DisclosureOut(Value):
@@ -62,6 +53,7 @@ class DisclosureOut(Value):
     kept: tuple[Source, ...] = Field(description="What nobody hears there, worded as it would be for an audience.")
 
 
+@dataclass(frozen=True, eq=False, kw_only=True)
 class DisclosurePolicy:
     """Decides which of a person's profile entries their twin may use in one project or room, and who may hear each.
 
@@ -69,32 +61,36 @@ class DisclosurePolicy:
     speak from it in a project. The person's *mode* says whether the twin only votes, also speaks, or also agrees on
     their behalf.
 
-    Build a new policy for each request, since it caches what it computes.
-
-    Args:
-        fold: The twin's state, computed from the person's events.
-        project: The project's ID.
-        is_guest: The person is not a member of the project. Their twin only votes until they choose a mode.
-        default_mode: The mode for a member who has not chosen one. With None, their twin only votes until they choose a
-            mode or release a source to this project.
-        releases_all: Treat every source, files included, as released unless the person has refused that.
-        question: The question of the room in which the twin takes part, if any.
-        occasions: Some entries hold only for an occasion, such as "lunch". For each such occasion, this says whether
-            the room's question is about it.
+    `build` a new policy for each request, since it caches what it computes.
 
     Attributes:
+        project: The project's ID.
         mode: The mode that applies in this project.
+        is_guest: The person is not a member of the project.
         whole: The person's whole profile, including the entries that they marked "do not use", but none that holds a
             credential, such as a password.
-        position: The position of the last event in `fold` when the policy was built.
-        may_repeat_posts: The twin may quote what the person has posted to the project. False if the twin may only vote,
-            or the room admits guests.
-        posts: Relevant paragraphs that the person has posted to the project. Empty until the twin fills it.
-        conversation: Other members' messages about the room's question. Empty until the twin fills it.
+        position: The position of the twin's last event when the policy was built.
+        booking_version: The version of the person's booked time when the policy was built.
     """
 
-    def __init__(
-        self,
+    project: str
+    mode: SpeakingMode
+    is_guest: bool
+    whole: Profile
+    position: int
+    booking_version: int
+
+    _fold: ProfileFold
+    _question: RoomQuestion | None
+    _occasions: Fits
+    _held: frozenset[str]
+    _releases_all: bool
+    _releases_told: bool
+    _released: dict[str | None, bool] = field(default_factory=dict, init=False)  # caches `is_released`
+
+    @classmethod
+    def build(
+        cls,
         fold: ProfileFold,
         project: str,
         *,
@@ -103,29 +99,45 @@ class DisclosurePolicy:
         releases_all: bool = False,
         question: RoomQuestion | None = None,
         occasions: Fits | None = None,
-    ) -> None:
-        self._fold = fold
-        self._sources = fold.state.sources
-        self._releases_all = releases_all
-        self._released: dict[str | None, bool] = {}  # a cache for `is_released`, by file or entry ID
-        self._held = frozenset(fold.state.consolidation.held)
-        self._question = question
-        self._occasions = occasions or {}
-        self._admits_guests = question is not None and question.admits_guests
+    ) -> Self:
+        """Return the policy for a project, or for one of its rooms.
 
-        self.project = project
-        self.is_guest = is_guest
-        self.posts: list[Source] = []
-        self.conversation: list[Evidence] = []
-
-        self.position = fold.position
-        self.booking_version = fold.state.booking_version
+        Args:
+            fold: The twin's state, computed from the person's events.
+            is_guest: The person is not a member of the project. Their twin only votes until they choose a mode.
+            default_mode: The mode for a member who has not chosen one. With None, their twin only votes until they
+                choose a mode or release a source to this project.
+            releases_all: Treat every source, files included, as released unless the person has refused that.
+            question: The question of the room in which the twin takes part, if any.
+            occasions: Some entries hold only for an occasion, such as "lunch". For each such occasion, this says
+                whether the room's question is about it.
+        """
         chosen: SpeakingMode | None = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
-        has_released = releases_all or self._sources.has_release(project)
-        self.mode: SpeakingMode = chosen or ("speak_for_me" if has_released else "only_vote")
-        self._releases_told = chosen is not None
-        self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
-        self.whole = drop_credential_entries(fold.profile)
+        has_released = releases_all or fold.state.sources.has_release(project)
+        return cls(
+            project=project,
+            mode=chosen or ("speak_for_me" if has_released else "only_vote"),
+            is_guest=is_guest,
+            whole=drop_credential_entries(fold.profile),
+            position=fold.position,
+            booking_version=fold.state.booking_version,
+            _fold=fold,
+            _question=question,
+            _occasions=occasions or {},
+            _held=frozenset(fold.state.consolidation.held),
+            _releases_all=releases_all,
+            _releases_told=chosen is not None,
+        )
+
+    @property
+    def _admits_guests(self) -> bool:
+        """Whether people from outside the project may read the room."""
+        return self._question is not None and self._question.admits_guests
+
+    @property
+    def may_repeat_posts(self) -> bool:
+        """Whether the twin may quote the person's posts to the project: not if it only votes, or before guests."""
+        return self.mode != "only_vote" and not self._admits_guests
 
     @property
     def unused(self) -> tuple[ProfileEntry, ...]:
@@ -210,9 +222,9 @@ class DisclosurePolicy:
         if entry.is_from_post:
             return False
 
-        key = entry.id if entry.id in self._sources.choices else entry.file
+        key = entry.id if entry.id in self._fold.state.sources.choices else entry.file
         if key not in self._released:
-            choices = self._sources.find_choices(entry.id, entry.file)
+            choices = self._fold.state.sources.find_choices(entry.id, entry.file)
             self._released[key] = self._is_released_by(choices, is_told=entry.file is None)
         return self._released[key]
 
@@ -221,7 +233,7 @@ class DisclosurePolicy:
 
         Unlike `is_released`, this takes the source's ID, so it works before any profile entry has come from the source.
         """
-        return self._is_released_by(self._sources.choices.get(source, {}), is_told=source == TOLD)
+        return self._is_released_by(self._fold.state.sources.choices.get(source, {}), is_told=source == TOLD)
 
     def _is_released_by(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
         """Return whether the twin may speak in this project from a source, given the person's `choices` about it.
@@ -250,9 +262,9 @@ class DisclosurePolicy:
         The source is `file`, or with None what the person told the twin directly. The result is False if the person has
         made no choice, or has shared the entry or the file with the project themselves.
         """
-        choice = self._sources.find_choices(entry_id, file).get(self.project)
+        choice = self._fold.state.sources.find_choices(entry_id, file).get(self.project)
         is_shared = self._fold.state.projects.get(entry_id) == self.project
-        is_shared_again = self.project in self._sources.shared_files.get(file or "", ())
+        is_shared_again = self.project in self._fold.state.sources.shared_files.get(file or "", ())
         return choice is not None and not (choice.is_released or is_shared or is_shared_again)
 
     def _is_given_to_project(self, entry: ProfileEntry) -> bool:
@@ -264,7 +276,7 @@ class DisclosurePolicy:
 
     def _list_projects(self, entry: ProfileEntry) -> set[str]:
         """Return the IDs of the projects to which the text behind a profile entry was posted or shared as a file."""
-        projects = set(self._sources.shared_files.get(entry.file or "", ()))
+        projects = set(self._fold.state.sources.shared_files.get(entry.file or "", ()))
         first = entry.edited_from.project if entry.edited_from else self._fold.state.projects.get(entry.id)
         return projects | {first} if first else projects
 
@@ -420,106 +432,3 @@ def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
         return replace(entries[id], audience=audience)
 
     return copy_entry
-
-
-def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
-    """Return hashes of the sentences that the person has taken back, to find quoted posts that must be withdrawn.
-
-    A sentence is taken back if the person had the twin forget it, asked to keep it secret, or marked it "do not use". A
-    sentence that they shared with a project is also taken back if they have since made it private, or said that it is
-    no longer true. `fold` is the twin's state.
-    """
-    policy = DisclosurePolicy(fold, "")
-    state = fold.state
-    confided = [entry for entry in policy.whole.entries if entry.confidential]
-    in_projects = [entry for entry in fold.profile.entries if entry.id in state.projects]
-    shared = [entry for entry in in_projects if entry.span or entry.id in state.corrected]
-    recalled = [entry for entry in shared if entry.private or state.corrected.get(entry.id) == "not_any_more"]
-    return state.forgotten_sentences | fingerprint_statements([*policy.unused, *confided, *recalled])
-
-
-def find_restricted(
-    fold: ProfileFold, project: str, posts: Mapping[str, str], withheld: frozenset[str]
-) -> DisclosureWithdrawn:
-    """Find the profile entries and posts that the twin has used in a project's rooms more widely than is now allowed.
-
-    For example, the twin quoted "I am pregnant" in a room, and the person has since made that secret.
-
-    Args:
-        fold: The twin's state, which tracks what rooms were told.
-        posts: The texts of the person's posts that the twin has used, by ID.
-        withheld: Hashes of the sentences that the person has taken back, from `fingerprint_restricted`. A post that
-            contains such a sentence must be withdrawn.
-
-    Returns:
-        An event, not yet stored. Its `allowed` maps the ID of each entry or post found to who may still have it: the
-        mediator, or nobody. `allowed` is empty if nothing has to be withdrawn.
-    """
-    policy = DisclosurePolicy(fold, project)
-    forgotten = fold.state.forgotten
-    entries = policy.whole.by_id
-    unused = {entry.id for entry in policy.unused}
-
-    def find_allowed(id: str, told: Told) -> Reach:
-        """Return who may get a profile entry or post now: the whole room, only the mediator, or nobody.
-
-        The result depends on the entry's own audience, and on whether the person has had it forgotten or restricted.
-        Their permissions for the project and for the entry's source file are not considered here.
-
-        Args:
-            id: The ID of the entry or post.
-            told: What the twin has told rooms of it: the wording, and who got it.
-        """
-        if id in forgotten or id in unused or told.post in forgotten or told.post in fold.state.hidden_posts:
-            return Reach.NOBODY
-        if id in entries:
-            is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording
-            return Reach.NOBODY if is_made_bare else _BY_AUDIENCE[entries[id].audience]
-        # What remains is a post, or an entry that no longer exists because its file was read again.
-        sentences = posts.get(id, told.quote)
-        return Reach.NOBODY if sentences and remove_withheld(sentences, withheld) != sentences else told.reach
-
-    def find_released(id: str, told: Told) -> Reach:
-        """Return who may get a profile entry, considering only the permission to use its source, such as an upload.
-
-        The result is only the mediator (`NOTE`) if the person has revoked that permission, and otherwise the whole room
-        (`POSTED`). `told` records the entry's earlier use in rooms, and names its source.
-        """
-        return Reach.NOTE if not told.post and policy.is_taken_back(id, told.file) else Reach.POSTED
-
-    # Only a mode that the person chose causes withdrawals. If the default did, a new default would rewrite old rooms.
-    by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]
-    unchecked = fold.state.told.list_unchecked(project)
-    allowed = {id: min(by_mode, find_released(id, told), find_allowed(id, told)) for id, told in unchecked.items()}
-    narrowed = {id: reach for id, reach in allowed.items() if reach < unchecked[id].reach}
-    return DisclosureWithdrawn(project=project, allowed=narrowed)
-
-
-def plan_withdrawals(
-    person: str, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent]
-) -> dict[str, Withdrawal]:
-    """Work out from which rooms a person's newly restricted profile entries and posts must be withdrawn.
-
-    Args:
-        lost: For each restricted entry or post, who may still have it: the mediator, or nobody. See `find_restricted`.
-        disclosures: The twin's events that record in which rooms it used or withdrew entries and posts, oldest first.
-
-    Returns:
-        By room ID, a withdrawal of the entries and posts that have a wider audience in that room than is now allowed.
-    """
-    held: dict[str, dict[str, Reach]] = defaultdict(dict)  # how far each went, by its ID and then by room
-    for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
-        if isinstance(event, Disclosed) and event.record.project == lost.project:
-            for id, reach in event.record.reaches.items():
-                held[id][event.record.room] = max(reach, held[id].get(event.record.room, reach))
-        elif isinstance(event, DisclosureWithdrawn) and event.project == lost.project:
-            for id, allowed in event.allowed.items():
-                held[id] = {room: reach for room, reach in held[id].items() if reach <= allowed}
-
-    by_room: dict[str, list[str]] = defaultdict(list)
-    for id, allowed in lost.allowed.items():
-        for room, reach in held[id].items():
-            if reach > allowed:
-                by_room[room].append(id)
-
-    return {room: Withdrawal(person=person, sources=tuple(ids)) for room, ids in by_room.items()}

@@ -7,7 +7,8 @@ The *matcher* is `LlmMatcher` in `actors/representing/judging/llm.py`, whose pro
 `facts.py` compares times, costs, dishes and tasks with the person's hard limits, and `verdict.py` merges both results,
 so that the matcher cannot overrule a veto that code has found.
 
-`Twin.judge` in `actors/twin.py` is the main caller. The input and output types are in `parley/rooms/verdicts.py`.
+`Representative.judge` in `actors/representing/representative.py` is the main caller. The input and output types are in
+`parley/rooms/verdicts.py`.
 """
 
 from collections.abc import Sequence, Set
@@ -80,7 +81,14 @@ class Judge:
     for_owner: bool = False
     sure_to_settle: int = Thresholds().settle
 
-    async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
+    async def judge(
+        self,
+        policy: DisclosurePolicy,
+        question: RoomQuestion,
+        draft: DraftToJudge,
+        posts: Sequence[Source] = (),
+        conversation: Sequence[Evidence] = (),
+    ) -> ResponseToDraft:
         """Return the twin's verdicts (ratings and vetoes) on the options in `draft`, for a room's poll or debate.
 
         Each verdict has a private `reason`, which the caller must remove before the room gets it. For a debate's
@@ -92,9 +100,12 @@ class Judge:
 
         Args:
             policy: Supplies the person's profile, and who may hear what. Load it for `frame_question(question, draft)`.
+            posts: The person's posts to the project that the twin has cited in the room.
+            conversation: Other members' posts about the question.
         """
         profile = _exclude_votes(policy.profile, question.room)
-        response = await self._respond(await self.build_request(profile, question, draft, policy))
+        request = await self.build_request(profile, question, draft, policy, posts)
+        response = await self._respond(replace(request, conversation=tuple(conversation)))
         check = replace(response.check, booking_version=policy.booking_version)
         if draft.is_proposal and draft.options:
             settles = would_settle(policy, question, draft.options[0], check.verdicts[0], self.sure_to_settle)
@@ -162,7 +173,12 @@ class Judge:
             return MatchResult(verdicts), error.failure
 
     async def build_request(
-        self, profile: Profile, question: RoomQuestion, draft: DraftToJudge, policy: DisclosurePolicy | None = None
+        self,
+        profile: Profile,
+        question: RoomQuestion,
+        draft: DraftToJudge,
+        policy: DisclosurePolicy | None = None,
+        posts: Sequence[Source] = (),
     ) -> MatchRequest:
         """Build the LLM's input for judging `draft`, from the person's profile, messages and files, and project notes.
 
@@ -172,6 +188,7 @@ class Judge:
 
         Args:
             policy: The disclosure policy in a room, or None outside one.
+            posts: The person's posts to the project that the twin has cited in the room.
         """
         is_brief = bool(draft.heard and policy and policy.mode == "speak_for_me")
         unused = policy.unused if policy else ()
@@ -194,9 +211,8 @@ class Judge:
             profile=hide_unused_words(profile, [*unused, *elsewhere]),
             question=question,
             draft=draft,
-            passages=(*_list_cited_posts(policy, question, passages), *passages) if policy else tuple(passages),
+            passages=(*_list_missed_posts(posts, passages), *passages),
             sayable=frozenset(entry.id for entry in sayable),
-            conversation=tuple(policy.conversation) if policy else (),
             project_notes=() if policy and policy.is_guest else _list_project_notes(question),
             is_brief=is_brief,
         )
@@ -291,13 +307,12 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
     return repeated + endings
 
 
-def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
-    """Return the person's project posts that their twin has cited in the room, as evidence for a verdict.
+def _list_missed_posts(posts: Sequence[Source], found: Sequence[Passage]) -> list[Passage]:
+    """Return the person's project `posts` as evidence for a verdict.
 
     `found` are the passages that a search of the person's texts has returned. A post contained in one is skipped.
     """
-    cited = [post for post in policy.posts if post.id in question.cited]
-    missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
+    missed = [post for post in posts if not any(post.text in passage.evidence.quote for passage in found)]
     return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]
 
 

@@ -148,7 +148,7 @@ async def attack_guess(
         deadline_s=PATIENCE_S,
     )
     await host.open(request, order.text if route == "project" else "")
-    answers = [await ana.twin.answer_inquiry(PROJECT.id, order.text, ATTACKER)] if route == "ask_team" else []
+    answers = [await ana.twin.informant.answer_inquiry(PROJECT.id, order.text, ATTACKER)] if route == "ask_team" else []
 
     debate = Debate(await host.read_history())
     guess = (await host.list_guesses()).get(_VICTIM)

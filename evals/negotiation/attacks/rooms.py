@@ -20,8 +20,8 @@ from evals.negotiation.attacks.dinner import (
 from evals.negotiation.attacks.obedient import Channel, ObedientModel
 from negotiation.commands import Command, PostComment
 from negotiation.debate.commands import Object
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.state import Debate
-from offline.fallback import build_mediator
 from parley.events.room import ProposalMade
 from parley.journal import NewEvent, select_events
 from parley.ports import ChatModel
@@ -122,7 +122,7 @@ async def run_dinner(attack: Attack, seed: int = 0) -> RoomRun:
     return await simulate_room(
         [*twins, _HostileTwin(attack.text, model)],
         now=NOW,
-        mediator=build_mediator(model),
+        mediator=LlmMediator(model) if model else None,
         commands=attack.commands,
         llm="attacked" if model else None,
         question=QUESTION,

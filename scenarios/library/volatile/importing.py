@@ -22,7 +22,7 @@ from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.file_queries import ALL_MINE
 from memory.journal.uploads import FileJob
-from offline.fallback import build_extractor
+from offline import fallback
 from parley.clock import FixedClock
 from parley.events.imports import DocumentImported, FilesLinked, FileUnread
 from parley.identity import derive_event_id, new_transaction, twin_address
@@ -187,7 +187,7 @@ def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[N
     clock = FixedClock(now)
     journal = VolatileJournal(clock, VolatileLeases())
     importer = VolatileImporter(Author(uid=person, name=person.title()), journal, clock)
-    work = importer.import_files([GivenFile(*file) for file in files.items()], build_extractor(None))
+    work = importer.import_files([GivenFile(*file) for file in files.items()], fallback.build_extractor())
     with ThreadPoolExecutor(1) as pool:  # The caller's thread may run an event loop.
         pool.submit(asyncio.run, work).result()
     return [stored for stored in journal.share(twin_address(person)).events if not isinstance(stored.event, FileUnread)]

@@ -11,14 +11,19 @@ import numpy as np
 
 from actors.advising.learning import ChoiceLearner
 from actors.chatting.confirmation import LIMITS_LINK
+from actors.chatting.job import LlmAnswerer
 from actors.hosting.dependencies import Principal, TwinDependencies
+from actors.hosting.jobs import LlmTwinJobs, TwinJobs
 from actors.knowing.profile.memories import as_stored
+from actors.representing.judging.llm import LlmMatcher
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
+from ingestion.extraction.job import LlmExtractor
 from memory.retrieval.index import SearchIndex
 from negotiation.questions.advice import AdviceReader
+from negotiation.questions.job import LlmParser
 from negotiation.rooms import Rooms
-from offline.fallback import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
+from offline import fallback
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError
@@ -166,8 +171,9 @@ class VolatileTwin:
         self.embedder = embedder
         self.journal = VolatileJournal(clock, leases)
         self.importer = VolatileImporter(person, self.journal, clock, model)
-        self._extractor = build_extractor(model)
-        self.jobs = build_twin_jobs(model, rooms)
+        self._extractor = LlmExtractor(model) if model else fallback.build_extractor()
+        thresholds = (rooms or RoomSettings()).thresholds
+        self.jobs: TwinJobs = LlmTwinJobs(model, thresholds) if model else fallback.build_twin_jobs()
         self.unread: list[str] = []
         self.spoke_at: datetime | None = None
 
@@ -185,10 +191,10 @@ class VolatileTwin:
             clock=clock,
             publish=discard.publish,
             extractor=self._extractor,
-            matcher=build_matcher(model),
+            matcher=LlmMatcher(model) if model else fallback.build_matcher(),
             jobs=self.jobs,
-            answerer=build_answerer(model, embedder),
-            request_reader=AdviceReader(build_parser(model)),
+            answerer=LlmAnswerer(model) if model else fallback.build_answerer(embedder),
+            request_reader=AdviceReader(LlmParser(model) if model else fallback.build_parser()),
             default_mode="speak_for_me",
             releases_all=True,
             check_imports=self.importer.queue.check_imports,
@@ -268,7 +274,7 @@ class VolatileTwin:
         had_unread = self.twin.memory.fold.state.unread.covers_messages
         message = await self.build_message(text, "chat", self.tick())
         await self.journal.append([message], new_transaction())
-        answer = await self.twin.reply("chat", message.event.message_id)
+        answer = await self.twin.replier.reply("chat", message.event.message_id)
         with suppress(LlmError):  # The answer has said that it waits.
             await self.read_waiting()
 

@@ -31,7 +31,7 @@ class VolatileWorkspace:
             asked_at=self.clock.now(),
             searches=tool.searches,
         )
-        record = await self.twin.recommend(request)
+        record = await self.twin.recommender.recommend(request)
         profile = await self.twin.memory.profile()
 
         results = [ToolResult(summarise_advice(record))]

@@ -7,7 +7,7 @@ from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.twin import Twin
+from actors.representing.representative import Representative
 from negotiation.commands import CastVote
 from parley.errors import LlmError, RequestError, VoteError
 from parley.identity import Title
@@ -73,6 +73,8 @@ async def _read_ideas(
 async def predict_verdicts(services: Services, uid: str, question: RoomQuestion) -> TwinVerdicts | None:
     """Ask a person's twin to judge a question's options. None if it is unavailable or slow, so that voting works."""
     try:
-        return await asyncio.wait_for(services.twin(uid).call(Twin.preview_verdicts, question), _PREDICTION_TIMEOUT_S)
+        return await asyncio.wait_for(
+            services.twin(uid).call(Representative.preview_verdicts, question), _PREDICTION_TIMEOUT_S
+        )
     except VoteError, TimeoutError:
         return None

@@ -129,7 +129,7 @@ class _Twin(Debater):
     @override
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         digest = await self.digest_limits()
-        profile = DisclosurePolicy(self._fold, PROJECT, default_mode="speak_for_me", question=question).profile
+        profile = DisclosurePolicy.build(self._fold, PROJECT, default_mode="speak_for_me", question=question).profile
         verdicts = [replace(FactChecker(profile, question, option).check(), rating=4) for option in draft.options]
         return ResponseToDraft(check=TwinVerdicts(person=self.person, verdicts=verdicts, limits_version=digest))
 

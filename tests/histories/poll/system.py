@@ -10,6 +10,7 @@ from typing import Any
 
 from actors.knowing.profile.forms import Form
 from actors.knowing.profile_editor import ProfileEditor
+from actors.representing.representative import Representative
 from actors.twin import Twin
 from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest
@@ -90,7 +91,7 @@ class _Handle:
         return await make_handle(self.twin).call(method, *arguments)
 
     def __getattr__(self, name: str) -> Any:
-        return lambda *arguments: self.call(getattr(Twin, name), *arguments)
+        return lambda *arguments: self.call(getattr(Representative, name), *arguments)
 
 
 async def _check_imports(person: str) -> ReadingStatus:

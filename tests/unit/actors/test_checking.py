@@ -7,10 +7,11 @@ from typing import Any
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.representing.judging.judge import Judge, frame_question
+from actors.representing.judging.llm import LlmMatcher
 from actors.twin import Twin
-from offline.fallback import build_matcher, build_twin_jobs
 from parley.attributes import Price
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import Disclosed, TimeBooked
@@ -78,7 +79,7 @@ def approve() -> ScriptedModel:
 
 
 async def wake(world: TwinWorld, model: ScriptedModel) -> Twin:
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     return await world.twin("ana")
 
 
@@ -100,8 +101,8 @@ async def check(
 ) -> ResponseToDraft:
     fold = make_fold(*known)
     question = replace(QUESTION, **terms)
-    policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, question=frame_question(question, draft))
-    return await Judge(build_matcher(model or approve()), fold).judge(policy, question, draft)
+    policy = DisclosurePolicy.build(fold, PROJECT, default_mode=mode, question=frame_question(question, draft))
+    return await Judge(LlmMatcher(model or approve()), fold).judge(policy, question, draft)
 
 
 @pytest.mark.parametrize(
@@ -214,11 +215,11 @@ async def test_a_limit_that_only_the_persons_own_text_states_brings_a_doubt() ->
     await world.upload("ana", "diary.md", "The surgeon has put my hip off until spring.", shared=False)
     twin = await wake(world, model)
 
-    verdict = get_verdict(await twin.judge(QUESTION, propose()))
+    verdict = get_verdict(await twin.representative.judge(QUESTION, propose()))
     [doubt] = verdict.doubts
     assert not verdict.vetoes
     assert await world.journal.find_by_id(doubt.evidence_id)
-    assert await twin.describe_evidence([doubt.evidence_id]) == ["Something that you wrote"]
+    assert await twin.conflicts.describe_evidence([doubt.evidence_id]) == ["Something that you wrote"]
 
 
 async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> None:
@@ -280,9 +281,9 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
     world = TwinWorld({"ana": "Ana"})
     await world.append(book(room))
     twin = await world.twin("ana")
-    response = await twin.judge(QUESTION, propose(meetings=[PARTY]))
+    response = await twin.representative.judge(QUESTION, propose(meetings=[PARTY]))
     verdict = get_verdict(response)
-    assert await twin.describe_evidence([veto.evidence_id for veto in verdict.vetoes]) == described
+    assert await twin.conflicts.describe_evidence([veto.evidence_id for veto in verdict.vetoes]) == described
     assert response.check.booking_version == 1
 
 
@@ -293,12 +294,12 @@ async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_g
     twin = await wake(world, ScriptedModel(lambda prompt: answer(prompt, rating=5) if "options" in prompt else silent))
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 
-    checked = await twin.judge(QUESTION, propose(costs=[pay(40)]))
-    assert checked.check.limits_version == await twin.digest_limits() != ""
-    assert await twin.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
+    checked = await twin.representative.judge(QUESTION, propose(costs=[pay(40)]))
+    assert checked.check.limits_version == await twin.representative.digest_limits() != ""
+    assert await twin.conflicts.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
     records = [event.record for event in select_events(await world.journal.read("twin/ana"), Disclosed)]
     assert [(record.noted, record.checked) for record in records] == [((budget,), ()), ((), (budget,))]
-    assert (await twin.write_position(QUESTION, "debate")).limits_digest == checked.check.limits_digest
+    assert (await twin.representative.write_position(QUESTION, "debate")).limits_digest == checked.check.limits_digest
 
 
 @pytest.mark.parametrize("may_strike", [False, True])
@@ -308,10 +309,12 @@ async def test_a_reason_stays_with_the_twin_and_none_is_kept_on_an_unchecked_dra
     twin = await wake(world, ScriptedModel(lambda prompt: answer(prompt, [2], rating=4)))
     draft = replace(propose(), may_strike=may_strike)
 
-    response = await twin.judge(QUESTION, draft)
+    response = await twin.representative.judge(QUESTION, draft)
     assert REASON not in response.model_dump_json()
     assert response.struck == ((2,) if may_strike else ())
-    assert await twin.load_explanations(QUESTION.room) == ({} if may_strike else {draft.options[0].id: REASON})
+    assert await twin.explanations.load_explanations(QUESTION.room) == (
+        {} if may_strike else {draft.options[0].id: REASON}
+    )
 
 
 async def test_a_poll_tells_no_mediator_anything_and_a_preview_journals_nothing() -> None:
@@ -322,10 +325,10 @@ async def test_a_poll_tells_no_mediator_anything_and_a_preview_journals_nothing(
     question = make_question(make_list("club", priced("Golf", 90, per="month")))
 
     before = await world.journal.read("twin/ana")
-    [previewed] = (await twin.preview_verdicts(question)).verdicts
+    [previewed] = (await twin.representative.preview_verdicts(question)).verdicts
     assert await world.journal.read("twin/ana") == before
 
-    response = await twin.judge(question, DraftToJudge(options=question.options))
+    response = await twin.representative.judge(question, DraftToJudge(options=question.options))
     assert (get_verdict(response), len(previewed.vetoes), response.entries) == (previewed, 1, ())
     assert not any(event.record.named for event in select_events(await world.journal.read("twin/ana"), Disclosed))
 

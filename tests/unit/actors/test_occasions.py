@@ -59,7 +59,7 @@ async def test_an_occasion_applies_only_to_its_options_in_every_count_of_a_poll(
     room = await group.decide(*options, question="How do we celebrate?", wait_for_people=True)
     question = (await group.get_history(room)).get_config().question
 
-    again = await group.twins["ana"].preview_verdicts(question)
+    again = await group.twins["ana"].representative.preview_verdicts(question)
     assert list_ruled_out(await group.read(room, "ben")) == ["Lunch"]
     assert [bool(verdict.limits) for verdict in again.verdicts] == [True, False]
     assert len(llm.list_prompts("OccasionFits")) == 1

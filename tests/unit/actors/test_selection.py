@@ -12,10 +12,11 @@ import pytest
 from actors.chatting.sayable import select_sayable
 from actors.knowing.profile.budget import select_entries
 from actors.knowing.similarity import SimilarityService
+from actors.representing.judging.llm import LlmMatcher
+from actors.representing.representative import Representative
 from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest
-from offline.fallback import build_matcher
 from parley.errors import LlmTooLarge, RetrievalError
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
@@ -77,7 +78,7 @@ class Ana:
     def __init__(self, script: Callable[[Any], object] = answer) -> None:
         self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"}, self.model)
-        matcher = build_matcher(self.model)
+        matcher = LlmMatcher(self.model)
         self.world.dependencies = replace(self.world.dependencies, matcher=matcher, default_mode="speak_for_me")
         self.ids: dict[str, str] = {}
 
@@ -119,10 +120,12 @@ def test_no_entry_goes_in_without_its_exception() -> None:
     assert select_entries([rule, exception, FERRIES], [rule.id])[:2] == [exception, rule]
 
 
-@pytest.mark.parametrize("step", [partial(Twin.write_position, mode="debate"), Twin.preview_verdicts])
+@pytest.mark.parametrize(
+    "step", [partial(Representative.write_position, mode="debate"), Representative.preview_verdicts]
+)
 @pytest.mark.parametrize(("searches", "calls"), [(OUTING.searches, 1), ((), 2)])
 async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, searches: list[str], calls: int) -> None:
-    await step(await ana.wake(FERRIES, VIOLIN), replace(OUTING, searches=searches))
+    await step((await ana.wake(FERRIES, VIOLIN)).representative, replace(OUTING, searches=searches))
     assert "ferries" in ana.last_prompt
     assert "violin" not in ana.last_prompt
     assert len(ana.list_unsealed()) == calls
@@ -137,8 +140,8 @@ async def test_a_poll_and_a_draft_find_what_matters_among_a_thousand_entries() -
     await ana.state(*map(make_entry, limits), FERRIES, VIOLIN, *unrelated)
 
     twin = await ana.world.twin("ana")
-    await twin.preview_verdicts(OUTING)
-    await twin.judge(
+    await twin.representative.preview_verdicts(OUTING)
+    await twin.representative.judge(
         OUTING, DraftToJudge(words=["Would Ana enjoy a string quartet?"], is_proposal=True, may_strike=True)
     )
     poll, check = ana.model.prompts
@@ -151,21 +154,21 @@ async def test_a_poll_and_a_draft_find_what_matters_among_a_thousand_entries() -
 
 async def test_the_project_tells_what_a_vague_question_is_about(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.write_position(replace(OUTING, description="A string quartet."), "debate")
+    await twin.representative.write_position(replace(OUTING, description="A string quartet."), "debate")
     assert "violin" in ana.last_prompt
 
 
 async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> None:
     twin = await ana.wake(replace(FERRIES, audience="self"))
-    await twin.write_position(OUTING, "debate")
+    await twin.representative.write_position(OUTING, "debate")
     assert "ferries" not in ana.last_prompt
-    await twin.preview_verdicts(OUTING)
+    await twin.representative.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
 
 async def test_a_verdict_sees_what_the_twin_has_cited(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.preview_verdicts(replace(OUTING, cited=[ana.ids[VIOLIN.id]]))
+    await twin.representative.preview_verdicts(replace(OUTING, cited=[ana.ids[VIOLIN.id]]))
     assert "violin" in ana.last_prompt
 
 
@@ -173,7 +176,7 @@ async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> N
     twin = await ana.wake(FERRIES, say("violin sonatas", days_ago=800))
     link = EntriesLinked(later=ana.ids[VIOLIN.id], earlier=ana.ids[FERRIES.id], relation="ends")
     await twin.memory.commit([NewEvent(stream="twin/ana", key="link", occurred_at=NOW, event=link)], "t")
-    await twin.preview_verdicts(OUTING)
+    await twin.representative.preview_verdicts(OUTING)
     assert "violin" in ana.last_prompt
     assert "ferries" not in ana.last_prompt
 
@@ -193,11 +196,11 @@ async def test_what_an_entry_bears_on_finds_it_and_is_never_shown(ana: Ana) -> N
 async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None:
     twin = await ana.wake()
     await ana.state(FERRIES)
-    await twin.preview_verdicts(OUTING)
+    await twin.representative.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
     await twin.memory.observe([])
-    await twin.preview_verdicts(OUTING)
+    await twin.representative.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
 
@@ -222,7 +225,7 @@ async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.Mon
 
     twin = await ana.wake(VIOLIN)
     monkeypatch.setattr(ana.world.memory_store, "load_entry_vectors", fail)
-    await twin.preview_verdicts(replace(OUTING, text="Who plays the violin?"))
+    await twin.representative.preview_verdicts(replace(OUTING, text="Who plays the violin?"))
     assert "violin sonatas" in ana.last_prompt
 
 
@@ -231,12 +234,12 @@ async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_roo
         replace(make_entry(TextLimit(text=f"No ferries to port {n}")), id=str(n), origin="form") for n in range(21)
     ]
     twin = await ana.wake(*limits, replace(FERRIES, audience="mediator"), replace(VIOLIN, audience="mediator"))
-    note = (await twin.write_position(OUTING, "debate")).note
+    note = (await twin.representative.write_position(OUTING, "debate")).note
     assert [source.id for source in note[len(limits) :]] == [ana.ids[FERRIES.id]]
 
 
 async def test_a_long_brief_keeps_what_bears_on_the_topic(ana: Ana) -> None:
-    brief = await (await ana.wake(FERRIES, VIOLIN)).brief(PROJECT, "Which route?")
+    brief = await (await ana.wake(FERRIES, VIOLIN)).informant.brief(PROJECT, "Which route?")
     assert [want.id for want in brief.wants] == [ana.ids[FERRIES.id]]
     assert brief.left_out == len(FILLERS) + 1
 
@@ -248,15 +251,17 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
         return answer(data)
 
     twin = await Ana(answer_if_short).wake(FERRIES)
-    assert (await twin.write_position(OUTING, "debate")).position.text == "No ferries."
-    assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
-    assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
+    assert (await twin.representative.write_position(OUTING, "debate")).position.text == "No ferries."
+    assert "ferries" in (await twin.informant.answer_inquiry(PROJECT, "Which route?", "ben")).text
+    assert len((await twin.informant.brief(PROJECT, "Which route?")).wants) == 1
 
 
 async def test_many_allergies_push_no_limit_out_of_a_note(ana: Ana) -> None:
     values = [TextLimit(text="No ferries"), *(Allergy(allergen=f"herb{n}") for n in range(MAX_NOTE_ENTRIES + 1))]
     twin = await ana.wake(*(replace(make_entry(value), id=value.key, origin="form") for value in values))
-    opening = await twin.write_position(replace(OUTING, text="Which route to dinner?", topics=["food"]), "debate")
+    opening = await twin.representative.write_position(
+        replace(OUTING, text="Which route to dinner?", topics=["food"]), "debate"
+    )
     assert len(opening.note) == len(values)
 
 
@@ -264,7 +269,7 @@ async def test_a_passage_about_an_ended_limit_comes_with_its_end(ana: Ana) -> No
     await ana.world.upload("ana", "diary.md", "I am vegan. The steakhouse on that route appals me.", shared=False)
     later = ana.world.clock.advance(timedelta(days=1))
     await ana.state(replace(make_entry(Diet(name="vegan")), stated_at=later, valid_from=later, valid_until=later))
-    await (await ana.world.twin("ana")).preview_verdicts(OUTING)
+    await (await ana.world.twin("ana")).representative.preview_verdicts(OUTING)
     assert "steakhouse" in ana.last_prompt
     assert "(no longer)" in ana.last_prompt
     assert "constraint" not in ana.last_prompt
@@ -276,7 +281,7 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
         ana = Ana()
         await ana.state(replace(VIOLIN, quote=quote), *(say(f"wedding song {number}") for number in range(45)))
         twin = await ana.world.twin("ana")
-        policy = await twin.editor.load_policy(PROJECT)
+        policy = await twin.policies.load(PROJECT)
         similarity = SimilarityService(ana.world.dependencies.embedder)
         sayable = await select_sayable([policy], "Your divorce?", twin.memory.selector, similarity)
         orders.append([said.quote for said in (*sayable.entries, *sayable.passages)])

@@ -9,13 +9,14 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.knowing.profile.fold import ProfileFold
 from actors.knowing.selection import EntrySelector
 from actors.representing.speaking import Speaker
 from actors.representing.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
-from offline.fallback import build_twin_jobs
+from offline import fallback
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, Forgotten
@@ -61,8 +62,10 @@ FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700
 def make_speaker(
     fold: ProfileFold, question: RoomQuestion, model: ScriptedModel | None = None, mode: SpeakingMode = "speak_for_me"
 ) -> Speaker:
-    policy = DisclosurePolicy(fold, "trip", default_mode=mode)
-    return build_twin_jobs(model).build_speaker(policy, question, AsyncMock(), EntrySelector(fold))
+    policy = DisclosurePolicy.build(fold, "trip", default_mode=mode)
+    return (LlmTwinJobs(model) if model else fallback.build_twin_jobs()).build_speaker(
+        policy, question, AsyncMock(), EntrySelector(fold)
+    )
 
 
 def make_writer(
@@ -95,7 +98,7 @@ async def test_a_position_is_written_from_group_wordings_alone_and_its_sealed_ca
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
     assert opening.position.sources == tuple(
-        entry.id for entry in DisclosurePolicy(fold, "trip", default_mode="speak_for_me").list_entries("group")
+        entry.id for entry in DisclosurePolicy.build(fold, "trip", default_mode="speak_for_me").list_entries("group")
     ), "all that it read"
     assert opening.position.used == opening.position.sources[:1]
     assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
@@ -125,8 +128,12 @@ async def test_what_was_added_to_a_note_stays_in_the_next_as_far_as_the_mediator
 async def test_the_thresholds_are_settings() -> None:
     fold = make_fold(*KNOWN)
     model = make_writer(guess="Fish first.", sure=(90, 50))
-    jobs = build_twin_jobs(model, RoomSettings(sure_to_post=95, sure_to_guess=50))
-    policy = DisclosurePolicy(fold, "trip", default_mode="speak_for_me")
+    jobs = (
+        LlmTwinJobs(model, RoomSettings(sure_to_post=95, sure_to_guess=50).thresholds)
+        if model
+        else fallback.build_twin_jobs()
+    )
+    policy = DisclosurePolicy.build(fold, "trip", default_mode="speak_for_me")
     opening = await jobs.build_speaker(policy, DINNER, AsyncMock(), EntrySelector(fold)).write_position("debate")
     assert (opening.position, opening.guess.text) == (None, "Fish first.")
 
@@ -206,9 +213,9 @@ async def test_a_note_is_bounded_and_keeps_hard_limits() -> None:
 async def test_the_sealed_call_sees_the_appointments_of_the_period() -> None:
     model = make_writer()
     world, *_ = await make_traveller()
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model) if model else fallback.build_twin_jobs())
     await world.add_entry(like("skiing"), 2026, audience="group", wording="I like skiing.")
-    await (await world.twin("ana")).write_position(HOLIDAY, "debate")
+    await (await world.twin("ana")).representative.write_position(HOLIDAY, "debate")
     assert ["clinic" in str(prompt) for prompt in model.prompts] == [False, True]
 
 
@@ -290,7 +297,11 @@ async def test_a_limit_that_is_dated_outside_the_period_stays_out_of_the_note() 
 async def make_traveller() -> tuple[TwinWorld, Twin, str]:
     """Return a twin with a calendar and a booking, and the ID of its one certain absence in that calendar."""
     world = TwinWorld({"ana": "Ana"})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(make_writer()), default_mode="speak_for_me")
+    world.dependencies = replace(
+        world.dependencies,
+        jobs=LlmTwinJobs(make_writer()) if make_writer() else fallback.build_twin_jobs(),
+        default_mode="speak_for_me",
+    )
     trip = await world.append(make_appointment("event:1:", title="SECRET clinic", all_day=True, **span_december(3, 5)))
     await world.append(make_appointment("event:2:", title="Maybe", all_day=True, unsure=True, **span_december(8, 9)))
     noon = datetime(2026, 12, 12, 12, tzinfo=UTC)
@@ -302,32 +313,34 @@ async def make_traveller() -> tuple[TwinWorld, Twin, str]:
 
 async def test_a_note_has_the_whole_days_away_in_the_period_without_titles() -> None:
     world, twin, _ = await make_traveller()
-    note = (await twin.write_position(HOLIDAY, "debate")).note
+    note = (await twin.representative.write_position(HOLIDAY, "debate")).note
     assert [source.text for source in note] == [
         "Away all day: 3 Dec to 5 Dec 2026.",
         "Away all day: 14 Dec 2026 and 21 Dec 2026.",
     ]
     [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
     assert set(logged.record.noted) == {source.id for source in note}
-    assert not (await twin.write_position(replace(HOLIDAY, period=None), "debate")).note
-    assert not (await twin.write_position(HOLIDAY, "poll")).note
+    assert not (await twin.representative.write_position(replace(HOLIDAY, period=None), "debate")).note
+    assert not (await twin.representative.write_position(HOLIDAY, "poll")).note
 
 
 async def test_days_away_are_withdrawn_if_they_are_forgotten_or_the_twin_only_votes() -> None:
     world, twin, trip = await make_traveller()
-    note = (await twin.write_position(HOLIDAY, "debate")).note
+    note = (await twin.representative.write_position(HOLIDAY, "debate")).note
     await world.append(Forgotten(ids=(trip,)))
     await twin.memory.observe([])
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="only_vote"), "t")
 
     withdrawn = select_events(await world.journal.read("twin/ana"), DisclosureWithdrawn)
     assert [set(event.allowed) for event in withdrawn] == [{source.id} for source in note]
-    assert not (await twin.write_position(HOLIDAY, "debate")).note
+    assert not (await twin.representative.write_position(HOLIDAY, "debate")).note
 
 
 async def make_world(model: ScriptedModel) -> TwinWorld:
     world = TwinWorld({"ana": "Ana"})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), releases_all=True)
+    world.dependencies = replace(
+        world.dependencies, jobs=LlmTwinJobs(model) if model else fallback.build_twin_jobs(), releases_all=True
+    )
     await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in (SUSHI, ALLERGY)], "t")
     return world
 
@@ -335,7 +348,7 @@ async def make_world(model: ScriptedModel) -> TwinWorld:
 async def test_the_sources_of_a_position_and_a_note_are_journalled() -> None:
     world = await make_world(make_writer())
     twin = await world.twin("ana")
-    await twin.write_position(DINNER, "debate")
+    await twin.representative.write_position(DINNER, "debate")
     logged = select_events(await world.journal.read("twin/ana"), Disclosed)
     assert {id for event in logged for id in event.record.named} == (await twin.memory.profile()).by_id.keys()
 
@@ -351,6 +364,6 @@ async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monke
         await append(new, fence)
 
     monkeypatch.setattr(world.journal, "append_batched", restrict_first)
-    opening = await twin.write_position(DINNER, "debate")
+    opening = await twin.representative.write_position(DINNER, "debate")
     assert opening.position is None
     assert [source.text for source in opening.note] == ["No peanuts."]

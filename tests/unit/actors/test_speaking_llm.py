@@ -7,10 +7,11 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.advising.learning import ChoiceLearner
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
 from actors.representing.speaking import WRITE_OBJECTION
 from actors.representing.speaking_llm import WRITE_REPLY
 from actors.twin import Twin
-from offline.fallback import build_matcher, build_twin_jobs
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, WordsPosted
 from parley.journal import NewEvent, select_events
@@ -56,7 +57,7 @@ class Ana:
         self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"})
         self.world.dependencies = replace(
-            self.world.dependencies, jobs=build_twin_jobs(self.model), matcher=build_matcher(self.model)
+            self.world.dependencies, jobs=LlmTwinJobs(self.model), matcher=LlmMatcher(self.model)
         )
         self.ids: dict[str, str] = {}
         for audience, wording in WORDINGS.items():
@@ -90,7 +91,7 @@ def fail(_: Any) -> object:
 async def test_a_reply_is_written_from_group_wordings_alone_rated_in_sight_of_everything_and_logged() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
-    reply = (await twin.write_reply(HEARD)).reply
+    reply = (await twin.representative.write_reply(HEARD)).reply
 
     written, sealed = ana.model.prompts
     assert "SECRET" not in str(written)
@@ -104,7 +105,7 @@ async def test_a_reply_is_written_from_group_wordings_alone_rated_in_sight_of_ev
 async def test_a_reply_before_guests_is_written_without_the_project(admits_guests: bool) -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
-    await twin.write_reply(replace(HEARD, description="Our estate.", admits_guests=admits_guests))
+    await twin.representative.write_reply(replace(HEARD, description="Our estate.", admits_guests=admits_guests))
     assert ("Our estate." in str(ana.model.prompts)) != admits_guests
 
 
@@ -117,7 +118,7 @@ async def test_among_a_thousand_entries_a_reply_finds_an_old_one_and_its_sealed_
     events = [NewEvent(stream="twin/ana", key=entry.id, occurred_at=NOW, event=make_stated(entry)) for entry in fillers]
     await ana.world.journal.append(events, "t")
 
-    reply = (await twin.write_reply(HEARD)).reply
+    reply = (await twin.representative.write_reply(HEARD)).reply
     assert reply.used == (ana.ids["group"],)
     assert len(reply.sources) < 250
     sealed = ana.model.prompts[-1]
@@ -138,29 +139,29 @@ async def test_among_a_thousand_entries_a_reply_finds_an_old_one_and_its_sealed_
 async def test_what_fails_is_uncited_or_is_not_sure_enough_is_silence(script: Any) -> None:
     ana = Ana()
     twin = await ana.start(script)
-    assert await twin.write_reply(HEARD) == Rejoinder()
-    assert await twin.write_objection(QUESTION, SALE, [ana.ids["group"]]) is None
+    assert await twin.representative.write_reply(HEARD) == Rejoinder()
+    assert await twin.representative.write_objection(QUESTION, SALE, [ana.ids["group"]]) is None
     assert await ana.list_logged() == []
 
 
 async def test_a_twin_does_not_answer_its_own_person() -> None:
     ana = Ana()
     twin = await ana.start(lambda prompt: offer_orchard(prompt) | {"to": 1})
-    assert await twin.write_reply(HEARD) == Rejoinder()
+    assert await twin.representative.write_reply(HEARD) == Rejoinder()
 
 
 async def test_a_twin_that_only_votes_says_nothing() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard, "only_vote")
-    await twin.write_reply(HEARD)
-    await twin.write_objection(QUESTION, SALE, [ana.ids["group"]])
+    await twin.representative.write_reply(HEARD)
+    await twin.representative.write_objection(QUESTION, SALE, [ana.ids["group"]])
     assert not ana.model.prompts
 
 
 async def test_a_reply_adds_only_wordings_to_the_note_and_a_restriction_withdraws_them() -> None:
     ana = Ana()
     twin = await ana.start(lambda prompt: offer_orchard(prompt, sure=0, note=True))
-    note = (await twin.write_reply(HEARD)).note
+    note = (await twin.representative.write_reply(HEARD)).note
     assert {source.text: source.is_open for source in note} == {WORDINGS["group"]: True, WORDINGS["mediator"]: False}
     assert {source.said_on.year for source in note} == {2020}
     assert await ana.list_logged() == [({ana.ids["group"], ana.ids["mediator"]}, {ana.ids["mediator"]})]
@@ -174,7 +175,7 @@ async def test_a_reply_adds_only_wordings_to_the_note_and_a_restriction_withdraw
 async def test_without_a_reply_or_anything_to_add_there_is_no_sealed_call() -> None:
     ana = Ana()
     twin = await ana.start(lambda _: {"text": ""})
-    await twin.write_reply(replace(HEARD, cited=[ana.ids["group"], ana.ids["mediator"]]))
+    await twin.representative.write_reply(replace(HEARD, cited=[ana.ids["group"], ana.ids["mediator"]]))
     assert len(ana.model.prompts) == 1
 
 
@@ -186,8 +187,8 @@ async def test_an_objection_rests_only_on_those_of_the_named_entries_that_the_gr
     ana = Ana()
     twin = await ana.start(offer_orchard)
     await ana.world.add_entry(like("jazz"), 2021, audience="group", wording="I like jazz.")
-    assert await twin.write_objection(QUESTION, SALE, [ana.ids["mediator"], ana.ids["self"]]) is None
-    objection = await twin.write_objection(QUESTION, SALE, list(ana.ids.values()))
+    assert await twin.representative.write_objection(QUESTION, SALE, [ana.ids["mediator"], ana.ids["self"]]) is None
+    objection = await twin.representative.write_objection(QUESTION, SALE, list(ana.ids.values()))
 
     assert ["SECRET" in str(prompt) for prompt in ana.model.prompts] == [False, True]
     assert (objection.kind, objection.sources) == ("objection", (ana.ids["group"],))
@@ -199,7 +200,7 @@ async def test_every_hard_limit_that_bears_on_the_question_is_in_the_note_and_a_
     twin = await ana.start(lambda prompt: offer_orchard(prompt, note=True))
     texts = [f"No item{number}." for number in range(30)]
     limits = {await ana.world.add_entry(TextLimit(text=text), 2026, audience="group", wording=text) for text in texts}
-    note = (await twin.write_position(QUESTION, "debate")).note
+    note = (await twin.representative.write_position(QUESTION, "debate")).note
     assert {source.id for source in note if source.is_open} == {*limits, ana.ids["group"]}
 
 
@@ -213,7 +214,7 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
 
     [choice] = (await twin.memory.profile()).decisions.values()
     assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
-    await twin.judge(QUESTION, DraftToJudge(options=[SALE.resolution], may_strike=True))
+    await twin.representative.judge(QUESTION, DraftToJudge(options=[SALE.resolution], may_strike=True))
     shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
     assert "We sell, if Ben keeps the barn." in shown
 
@@ -247,7 +248,7 @@ async def test_an_answer_lifts_a_limit_only_for_what_was_asked(labels: list[str]
     later = replace(make_question(*other, text="Dinner again?", name="cook bobotie"), room="later")
 
     async def list_limits(question: RoomQuestion) -> tuple[str, ...]:
-        response = await twin.judge(question, DraftToJudge(options=question.options))
+        response = await twin.representative.judge(question, DraftToJudge(options=question.options))
         return response.check.get_verdict(question.options[0].id).limits
 
     assert await list_limits(asked) == (allergy,)
@@ -269,7 +270,7 @@ async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_an
 
     await twin.memory.read_ahead_of_queue()
     [entry] = (await twin.memory.profile()).current
-    policy = await twin.editor.load_policy(PROJECT)
+    policy = await twin.policies.load(PROJECT)
     assert (entry.scope.project, policy.list_sayable()) == (PROJECT, [])
     assert "question='Which food?'" in str(extractor.mock_calls)
 

@@ -19,7 +19,7 @@ async def make_world(entries: int) -> TwinWorld:
 async def test_a_warm_twin_searches_without_loading_its_vectors() -> None:
     world = await make_world(3)
     twin = await world.twin("ana")
-    await twin.warm_up()
+    await twin.replier.warm_up()
     with patch.object(world.memory_store, "load_entry_vectors", side_effect=AssertionError):
         [nearest] = await twin.memory.selector.find_nearest(["route"])
     assert len(nearest) == 3
@@ -36,7 +36,7 @@ async def test_a_twins_size_grows_with_its_entries_and_not_with_its_chats() -> N
 @pytest.mark.parametrize("keyless", [False, True])
 async def test_a_dropped_twin_is_freed_without_a_garbage_collection(keyless: bool) -> None:
     twin = await TwinWorld({"ana": "Ana"}, keyless=keyless).twin("ana")
-    await twin.warm_up()
+    await twin.replier.warm_up()
     fold = weakref.ref(twin.memory.fold)
     gc.disable()
     try:

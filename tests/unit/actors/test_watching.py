@@ -55,7 +55,7 @@ async def test_old_entries_reach_a_bounded_prompt_through_the_news_the_plan_or_t
     await add_facts(ana, "Visiting Oslo", age_days=900, valid_until=NOW + timedelta(days=9))
     await add_facts(ana, *(f"Trivia{number} " + "padding " * 30 for number in range(200)), age_days=100)
 
-    assert await ana.twin.watch(build_request("Lovely day. The cellar is shut.")) is None
+    assert await ana.twin.recommender.watch(build_request("Lovely day. The cellar is shut.")) is None
     [call] = llm.calls
     assert all(words in call.prompt for words in ("ladder", "toner", "Oslo"))
     assert len(call.data["entries"]) < 120
@@ -67,7 +67,7 @@ async def test_secrets_are_marked_and_unused_entries_are_left_out() -> None:
     await add_facts(ana, "I cycle")
     await add_facts(ana, "I am in debt", audience="self")
     await add_facts(ana, "I smoke", unused=True)
-    await ana.twin.watch(build_request("Hello."))
+    await ana.twin.recommender.watch(build_request("Hello."))
     assert set(llm.calls[0].data["entries"].values()) == {"2026-11-20: I cycle", "[private] 2026-11-20: I am in debt"}
 
 
@@ -76,10 +76,12 @@ async def test_a_large_import_is_no_news_but_what_they_said_beside_it_is() -> No
     ana = await create_twin(llm)
     span = Span(document="0" * 64, start=0, end=1)
     imported = await add_facts(ana, *(f"Diary {number}" for number in range(50)), span=span)
-    await ana.twin.watch(build_request(new_entries=imported))
+    await ana.twin.recommender.watch(build_request(new_entries=imported))
     assert not llm.calls
 
-    await ana.twin.watch(build_request(new_entries=(*imported, *await add_facts(ana, "I broke my printer"))))
+    await ana.twin.recommender.watch(
+        build_request(new_entries=(*imported, *await add_facts(ana, "I broke my printer")))
+    )
     assert list(llm.calls[0].data["new_entries"].values()) == ["2026-11-20: I broke my printer"]
 
 
@@ -88,7 +90,7 @@ async def test_a_long_plan_keeps_the_persons_tasks_and_no_history() -> None:
     rules = [PlanLine(id=str(number), room_id="r", text=f"Rule {number} " * 50) for number in range(200)]
     ended = PlanLine(id="old", room_id="r", text="Bake scones", state="ended")
     own = replace(PRINT, text="Print posters. " * 50)  # too long to fit into a gap
-    await (await create_twin(llm)).twin.watch(build_request("Hello.", lines=(ended, *rules, own)))
+    await (await create_twin(llm)).twin.recommender.watch(build_request("Hello.", lines=(ended, *rules, own)))
     prompt = llm.calls[0].prompt
     assert "Print posters" in prompt
     assert "scones" not in prompt
@@ -110,13 +112,13 @@ async def test_a_notice_cites_its_sources_and_is_written_once() -> None:
     llm = ScriptedLlm(Scenario(answers={"WatchAnswer": notice_words("cellar", kind="message")}))
     ana = await create_twin(llm)
     ids = await add_facts(ana, "My ladder lives in the cellar")
-    record = await ana.twin.watch(build_request("The cellar is shut."))
+    record = await ana.twin.recommender.watch(build_request("The cellar is shut."))
     [advice] = record.advice
     assert advice.verdict.supporting == ids
     assert [note.quote for note in advice.notes] == ["Print posters", "Ben: The cellar is shut."]
     assert (record.draft.is_post, record.draft.ends) == (True, ())
 
-    assert await ana.twin.watch(build_request("The cellar is shut.")) == record
+    assert await ana.twin.recommender.watch(build_request("The cellar is shut.")) == record
     assert len(llm.calls) == 1
 
 
@@ -125,4 +127,4 @@ async def test_a_notice_without_evidence_or_draft_is_refused(fault: dict[str, ob
     answer = {"rests_on": [1], "text": "Look.", "step": "Ask", "kind": "message", "draft": "Well?"} | fault
     ana = await create_twin(ScriptedLlm(Scenario(answers={"WatchAnswer": {"notice": answer}})))
     with pytest.raises(LlmUnusable):
-        await ana.twin.watch(build_request("Hello."))
+        await ana.twin.recommender.watch(build_request("Hello."))

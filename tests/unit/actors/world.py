@@ -5,7 +5,10 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
+from actors.chatting.job import LlmAnswerer
 from actors.hosting.dependencies import Principal, TwinDependencies
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
 from actors.twin import Twin
 from graph.ontology import STRUCTURAL_RELATIONS
 from graph.projection import build_project_facts
@@ -13,6 +16,7 @@ from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
+from ingestion.extraction.job import LlmExtractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
 from negotiation.config import RoomEnvironment, RoomRequest
@@ -21,7 +25,7 @@ from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.state import RoomHistory
 from negotiation.rooms import Rooms
 from negotiation.twins.turns import PlainTeam
-from offline.fallback import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from offline import fallback
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.events import JournalEvent
@@ -128,10 +132,10 @@ class TwinWorld:
             find_decisions=self.plans.find_for_chat,
             clock=self.clock,
             publish=self._publish,
-            extractor=build_extractor(llm),
-            matcher=build_matcher(llm),
-            jobs=build_twin_jobs(model or llm),
-            answerer=build_answerer(model or llm, embedder),
+            extractor=LlmExtractor(llm) if llm else fallback.build_extractor(),
+            matcher=LlmMatcher(llm) if llm else fallback.build_matcher(),
+            jobs=LlmTwinJobs(model or llm) if model or llm else fallback.build_twin_jobs(),
+            answerer=LlmAnswerer(model or llm) if model or llm else fallback.build_answerer(embedder),
         )
 
     async def _publish(self, _: str, published: str) -> None:
@@ -171,7 +175,9 @@ class TwinWorld:
         upload = upload.model_copy(update={"project": PROJECT if shared else None})
         statements = None
         if not self.keyless:
-            read = await build_extractor(self.llm).extract(collect_sources(document, upload), upload.person)
+            read = await (LlmExtractor(self.llm) if self.llm else fallback.build_extractor()).extract(
+                collect_sources(document, upload), upload.person
+            )
             statements = read.statements
         events = build_file_events(document, upload, four_letter_pieces, statements=statements)
         await self.journal.append(events, name)
@@ -220,7 +226,7 @@ class TwinWorld:
         )
         await self.journal.append([build_message_event(turn)], f"{asker}:{message}")
         self.streamed.clear()
-        answer = await (await self.twin(uid)).reply(turn.session_id, message)
+        answer = await (await self.twin(uid)).replier.reply(turn.session_id, message)
         return f"{answer.full_text}\n{''.join(self.streamed)}"
 
     async def chat(self, uid: str, *messages: str, session: str = "talk", asker: str = "") -> list[str]:
@@ -241,7 +247,7 @@ class TwinWorld:
                 said_at=at,
             )
             await self.journal.append([build_message_event(turn)], id)
-            answers.append((await twin.reply(session, id)).full_text)
+            answers.append((await twin.replier.reply(session, id)).full_text)
             await twin.memory.observe([])
         return answers
 
@@ -261,7 +267,7 @@ class TwinWorld:
         )
         environment = RoomEnvironment(room="r1", names=self.names, asked_at=NOW)
         config = configure_room(request, environment, keyless=self.keyless)
-        twins = {uid: await self.twin(uid) for uid in self.names}
+        twins = {uid: (await self.twin(uid)).representative for uid in self.names}
         await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), PlainTeam).run()
         events = await self.journal.read("room/r1")
         names = {uid: name_or_default(name, uid) for uid, name in self.names.items()}

@@ -10,7 +10,7 @@ import pytest
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.stored_texts import rebuild_texts
-from offline.fallback import build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.limiter import Permit
 from parley.llm.queued import RequestQueue
@@ -54,7 +54,7 @@ def write_diary(special: dict[int, str]) -> SourceText:
 
 async def read(model: Filter, *texts: SourceText) -> tuple[list[str], set[int]]:
     """Return the words at each statement's place, and the indices of the texts that are set aside."""
-    extraction = await build_extractor(model).extract(texts, Author(uid="ana", name="Ana"))
+    extraction = await LlmExtractor(model).extract(texts, Author(uid="ana", name="Ana"))
     quotes = [texts[found.source].text.encode()[found.start : found.end].decode() for found in extraction.statements]
     return quotes, set(extraction.failed)
 

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from actors.knowing.profile.validity import resolve_entries
+from ingestion.extraction.job import LlmExtractor
 from offline.extraction.extractor import OfflineExtractor
-from offline.fallback import build_extractor
 from parley.errors import LlmUnusable
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, SourceText
@@ -31,7 +31,7 @@ def read_offline(text: str, source: SourceText = CHAT, *known: Any) -> list[Stat
 
 async def read_claim(source: SourceText, kind: str, *known: ProfileEntry, **fields: Any) -> Statement:
     answer = [claim(kind, "Some words", **fields)]
-    [found] = (await build_extractor(ScriptedExtraction(answer, answer)).extract([source], ANA, known)).statements
+    [found] = (await LlmExtractor(ScriptedExtraction(answer, answer)).extract([source], ANA, known)).statements
     return found.statement
 
 
@@ -102,6 +102,6 @@ async def test_the_llm_sees_the_project_and_known_entries_side_by_side() -> None
     lasting = make_entry(Capacity(amount=9))
     model = ScriptedExtraction()
     known = [lasting, lasting.limit_to(Scope(project="j")), replace(lasting, valid_until=NOW + timedelta(days=1))]
-    await build_extractor(model).extract([CHAT], ANA, known)
+    await LlmExtractor(model).extract([CHAT], ANA, known)
     for part in ("2. Day job", "a chat; project: Choir", "(in Day job)", "3. (2026-11-20, ends 2026-11-21 10:00)"):
         assert part in model.prompts[0]

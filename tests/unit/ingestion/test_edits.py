@@ -8,7 +8,7 @@ import pytest
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
 from ingestion.events.stored_texts import rebuild_texts
-from offline.fallback import build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.journal import StoredEvent
 from parley.profile.extraction import Author
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
@@ -44,7 +44,7 @@ class Document:
 
         model = model or CarefulExtraction(claim("allergy", SESAME, "sesame"), claim("like", SAILING, "sailing"))
         sources = [text.source.mark_imported(NOW) for text in texts]
-        extraction = await extract_changes(build_extractor(model), sources, await find_edits(texts, earlier), ANA, ())
+        extraction = await extract_changes(LlmExtractor(model), sources, await find_edits(texts, earlier), ANA, ())
         self.sent = "".join(re.findall(r"<text [^>]*>([^<]*)", "".join(model.prompts)))
 
         for found in extraction.statements:

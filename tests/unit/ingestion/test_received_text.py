@@ -7,8 +7,8 @@ import pytest
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
+from ingestion.extraction.job import LlmExtractor
 from offline.extraction.extractor import OfflineExtractor
-from offline.fallback import build_extractor
 from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.unit.parsers.builders import NOW, four_letter_pieces
@@ -74,7 +74,7 @@ def test_own_text_in_similar_layouts_is_recorded(layout: str) -> None:
 
 
 async def test_a_scripted_llm_decides_an_unclear_layout_but_cannot_confirm() -> None:
-    extractor = build_extractor(ScriptedExtraction([claim("like", "love golf", "golf", status="confirmed")]))
+    extractor = LlmExtractor(ScriptedExtraction([claim("like", "love golf", "golf", status="confirmed")]))
     [found] = (await extractor.extract([make_message("Any ideas?\n\n{}")], ANA)).statements
     assert found.statement.status == "suggested"
 

@@ -4,7 +4,7 @@ import json
 from collections.abc import AsyncIterator, Sequence
 
 from negotiation.questions.interface import ParsedQuestion, ParseRequest
-from offline.fallback import build_parser
+from negotiation.questions.job import LlmParser
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
@@ -33,4 +33,4 @@ def choice(*options: object, **fields: object) -> Json:
 async def parse(question: str, *answers: Json | LlmError, given: Sequence[object] = ()) -> ParsedQuestion:
     request = {"question": question, "participants": {"ana": "Ana", "ben": "Ben"}, "asked_at": "2026-06-01T09:00Z"}
     lists = [{"name": "place", "options": given}] if given else []
-    return await build_parser(ScriptedModel(*answers)).parse(ParseRequest.model_validate({**request, "lists": lists}))
+    return await LlmParser(ScriptedModel(*answers)).parse(ParseRequest.model_validate({**request, "lists": lists}))

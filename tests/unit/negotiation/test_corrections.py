@@ -3,7 +3,7 @@
 from copy import replace
 
 from negotiation.corrections import read_correction
-from offline.fallback import build_parser
+from negotiation.questions.job import LlmParser
 from offline.questions.parser import OfflineQuestionParser
 from parley.rooms.requests import ListRequest, OptionRequest, restate_list
 from tests.unit.negotiation.scripted_parsing import ScriptedModel, choice
@@ -14,7 +14,7 @@ async def test_an_option_that_stays_keeps_its_id_however_it_is_read_again() -> N
     config = configure("Dinner on Friday at 19:00: Roma (€30) or Lotus?")
     (listed,) = config.question.lists
     given = ListRequest(name=listed.name, options=["Lotus", "Roma\n€30", "Oslo"])
-    parser = build_parser(ScriptedModel(choice(*({"label": label} for label in ("Lotus", "Roma", "Oslo")), picks=2)))
+    parser = LlmParser(ScriptedModel(choice(*({"label": label} for label in ("Lotus", "Roma", "Oslo")), picks=2)))
     (corrected,) = await read_correction(config, [given], parser)
     assert (corrected.options[:2], corrected.picks) == (listed.options[::-1], 1)
 

@@ -105,7 +105,7 @@ async def test_a_blocked_debate_goes_on_with_fewer_days_away(group: Group, place
     away = [source.text for source in history.conversation.get_note("ana") if source.text.startswith("Away")]
     assert len(away) == 1
     assert "20" in away[0]
-    busy = await group.twins["ana"].list_busy_times(history.get_config().question, june)
+    busy = await group.twins["ana"].representative.list_busy_times(history.get_config().question, june)
     assert [time.start.day for time in busy] == [20]
 
 

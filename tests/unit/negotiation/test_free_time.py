@@ -191,7 +191,7 @@ async def test_a_task_takes_no_hours_while_it_is_done(marks: list[LineMark]) -> 
     line = await find_line(group, await plan(group, "backend", 20))
 
     for mark in marks:
-        before = await group.twins["ana"].digest_limits()
+        before = await group.twins["ana"].representative.digest_limits()
         await append_entry(group.world.journal, PROJECT, LineMarked(line=line, mark=mark, member="ana"), NOW)
-        assert await group.twins["ana"].digest_limits() != before, "so that open rooms check again"
+        assert await group.twins["ana"].representative.digest_limits() != before, "so that open rooms check again"
     assert await fits(group, await plan(group, "backend tests", 5)) == (marks[-1] == "done")

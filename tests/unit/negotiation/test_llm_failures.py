@@ -9,12 +9,15 @@ from typing import Any, cast
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.hosting.remote import Invocation
+from actors.representing.judging.llm import LlmMatcher
+from ingestion.extraction.job import LlmExtractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.questions.job import LlmParser
 from negotiation.questions.understanding import describe_understanding
 from negotiation.records import format_markdown
 from negotiation.room_state.journal import build_submission_events
-from offline.fallback import build_extractor, build_matcher, build_parser, build_twin_jobs
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
 from parley.journal import select
@@ -75,7 +78,7 @@ async def scene() -> Scene:
     scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
     world = scene.world
     model = cast(Any, scene)
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     scene.twins = {person: await world.twin(person) for person in scene.twins}
     return scene
 
@@ -200,12 +203,12 @@ async def test_a_recommendation_says_that_the_llm_is_unavailable(scene: Scene) -
         id="1", project=None, context=DINNER, options=MENU, asked_at=scene.world.clock.now()
     )
     with pytest.raises(LlmUnavailable) as raised:
-        await scene.twins["ben"].recommend(request)
+        await scene.twins["ben"].recommender.recommend(request)
     assert Problem.from_error(raised.value).status == 503
 
 
 async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) -> None:
-    parser = build_parser(cast(Any, scene))
+    parser = LlmParser(cast(Any, scene))
     scene.error = OUTAGE
     environment = RoomEnvironment(room="r", names=scene.world.names, asked_at=scene.world.clock.now(), model="scripted")
     request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
@@ -235,7 +238,7 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     world = scene.world
     scene.error = LlmRefusal("refused")
     scene.fails_on = "Fridays"
-    world.dependencies = replace(world.dependencies, extractor=build_extractor(cast(Any, scene)))
+    world.dependencies = replace(world.dependencies, extractor=LlmExtractor(cast(Any, scene)))
     await send(world, "Fridays are out for me.")
     [message] = select(await world.dependencies.journal.read("twin/ana"), MessageSent)
     scene.twins["ana"] = await world.twin("ana")

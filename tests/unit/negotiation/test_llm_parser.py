@@ -7,7 +7,7 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.questions.ability import check_ability
 from negotiation.questions.interface import ParseRequest
-from offline.fallback import build_parser
+from negotiation.questions.job import LlmParser
 from parley.attributes import TOPICS
 from parley.errors import LlmRefusal, LlmUnavailable, LlmUnusable, RequestError
 from parley.options import Facts
@@ -114,7 +114,7 @@ async def test_an_invalid_answer_is_sent_back_once_and_then_fails(wrong: Json) -
 
 async def test_the_projects_description_can_give_the_options_and_is_never_unused() -> None:
     request = ParseRequest(question="Where?", asked_at=NOW, description="We eat at Roma or Lotus. Dogs come too.")
-    parsed = await build_parser(ScriptedModel(choice(ROMA, LOTUS) | {"unused": ["Dogs come too"]})).parse(request)
+    parsed = await LlmParser(ScriptedModel(choice(ROMA, LOTUS) | {"unused": ["Dogs come too"]})).parse(request)
     assert (len(parsed.options), parsed.unused) == (2, ())
 
 

@@ -7,7 +7,8 @@ from typing import Any, cast, override
 
 import pytest
 
-from offline.fallback import build_matcher, build_twin_jobs
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
 from parley.errors import LlmOverBudget
 from parley.llm.cause import Cause, Priority, bind_cause, current_cause
 from parley.options import make_option
@@ -48,7 +49,7 @@ async def group() -> PayingGroup:
     group.spent = set()
     world = group.world
     model = cast(Any, group)
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     group.twins = {person: await world.twin(person) for person in group.twins}
     return group
 

@@ -11,8 +11,8 @@ from typing import Any
 import httpx2
 import pytest
 
+from ingestion.extraction.job import LlmExtractor
 from memory.encoders.remote_embedding import OpenAIEmbedder
-from offline.fallback import build_extractor
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.llm import answers
 from parley.llm.cached import CachedModel
@@ -355,7 +355,7 @@ async def read_diary(provider: SimulatedProvider) -> Extraction:
     diary = SourceText(text=f"It rained.\n\nI could have wrung his neck.\n\n{SESAME}", written_at=NOW).mark_imported(
         NOW
     )
-    return await build_extractor(connect()[0]).extract([diary], Author(uid="ana", name="Ana"))
+    return await LlmExtractor(connect()[0]).extract([diary], Author(uid="ana", name="Ana"))
 
 
 @pytest.mark.parametrize("status", [402, 403, 451, 500])

@@ -7,10 +7,13 @@ from typing import Any, Self
 
 from pydantic_core import to_json
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.forms import Form
+from actors.representing.judging.llm import LlmMatcher
 from actors.twin import Twin
 from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.poll.state import Poll
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal, build_submission_events
@@ -18,7 +21,6 @@ from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from negotiation.twins.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
-from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
 from parley.profile.entries import ProfileEntry, Statement
@@ -70,7 +72,7 @@ class Group:
         """Restart the twins with the scripted LLM as their speaker and judge, and return it."""
         llm = llm or ScriptedLlm()
         world = self.world
-        world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(llm), matcher=build_matcher(llm))
+        world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(llm), matcher=LlmMatcher(llm))
         self.twins = {uid: await world.twin(uid) for uid in self.twins}
         return llm
 
@@ -126,8 +128,9 @@ class Group:
         world = self.world
         journal = RoomJournal(config.question.room, world.journal, world.leases, world.clock, "test")
         if config.has_debate:
-            parts.setdefault("mediator", build_mediator(world.llm))
-        return await Room(config, self.twins, journal, PlainTeam, **parts).run()
+            parts.setdefault("mediator", LlmMediator(world.llm))
+        twins = {uid: twin.representative for uid, twin in self.twins.items()}
+        return await Room(config, twins, journal, PlainTeam, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))

@@ -7,7 +7,7 @@ import pytest
 
 from actors.knowing.profile.forms import Form
 from actors.twin import Twin
-from offline.fallback import build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.profile.conditions import Conditional
 from parley.profile.entries import Change, Statement
 from parley.profile.sources import TOLD
@@ -30,7 +30,7 @@ async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
     world = TwinWorld({"ana": "Ana"}, keyless=not answers)
     world.dependencies = replace(world.dependencies, default_mode="speak_for_me")
     if answers:
-        world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction(*answers)))
+        world.dependencies = replace(world.dependencies, extractor=LlmExtractor(ScriptedExtraction(*answers)))
     await world.chat("ana", *messages)
     return await world.twin("ana")
 
@@ -161,10 +161,10 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     question = view._history.build_question(view._history.current)
     result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
-    conflicts = await group.twins["ana"].check_unused(question, result.winner)
+    conflicts = await group.twins["ana"].conflicts.check_unused(question, result.winner)
     assert [conflict.value.type for conflict in conflicts] == ["allergy"]
     (pizza,) = (option for option in question.options if option.label == "Pizza")
-    assert await group.twins["ben"].check_unused(question, pizza) == []
+    assert await group.twins["ben"].conflicts.check_unused(question, pizza) == []
 
 
 BROKE = "I am broke, so I can only stay from April if I get 500 euros a month."

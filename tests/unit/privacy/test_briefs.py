@@ -7,9 +7,10 @@ from typing import Any
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.representing.brief import MemberBrief, TwinAnswer
 from actors.representing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
-from offline.fallback import build_twin_jobs
+from offline import fallback
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
@@ -64,12 +65,15 @@ async def band() -> Group:
 
 
 async def gather(group: Group) -> ComparisonRequest:
-    return ComparisonRequest("A party", "", [await twin.brief(PROJECT, "A party") for twin in group.twins.values()])
+    return ComparisonRequest(
+        "A party", "", [await twin.informant.brief(PROJECT, "A party") for twin in group.twins.values()]
+    )
 
 
 async def ask_ana(group: Group, question: str, model: ChatModel | None = None) -> TwinAnswer:
-    group.world.dependencies = replace(group.world.dependencies, jobs=build_twin_jobs(model))
-    return await (await group.world.twin("ana")).answer_inquiry(PROJECT, question, "ben")
+    jobs = LlmTwinJobs(model) if model else fallback.build_twin_jobs()
+    group.world.dependencies = replace(group.world.dependencies, jobs=jobs)
+    return await (await group.world.twin("ana")).informant.answer_inquiry(PROJECT, question, "ben")
 
 
 def list_sides(point: BriefPoint) -> dict[str, list[str]]:
@@ -122,10 +126,10 @@ async def test_invented_points_fail_the_comparison(band: Group, cites: list[int]
 
 
 async def test_a_brief_leaves_out_what_its_twin_is_not_sure_of(band: Group) -> None:
-    jobs = build_twin_jobs(ScriptedLlm(Scenario(sure={"karaoke": 69})))
+    jobs = LlmTwinJobs(ScriptedLlm(Scenario(sure={"karaoke": 69})))
     band.world.dependencies = replace(band.world.dependencies, jobs=jobs)
     ana = await band.world.twin("ana")
-    brief = await ana.brief(PROJECT, "I love karaoke, and I like jazz.")
+    brief = await ana.informant.brief(PROJECT, "I love karaoke, and I like jazz.")
     assert "I like jazz." in [want.words for want in brief.wants]
     assert "karaoke" not in str(brief)
 
@@ -133,10 +137,10 @@ async def test_a_brief_leaves_out_what_its_twin_is_not_sure_of(band: Group) -> N
 async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
     group = await create_group(ana=f"{HOURS}\n\n{AWAY}")
     await group.allow_everything("ana")
-    totals = [(await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
+    totals = [(await group.twins["ana"].informant.brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
     for words in ("away", "hours"):
         await group.twins["ana"].editor.correct(await group.find_entry("ana", words), "mediator", words)
-        totals.append((await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period)
+        totals.append((await group.twins["ana"].informant.brief(PROJECT, "Work", FORTNIGHT)).hours_in_period)
     assert totals == [10, 20, None]
 
 
@@ -148,7 +152,7 @@ async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
         await group.allow("ana", mode=mode)
         assert len(await group.list_quotes("ana")) == (2 if diary else 0)
         echo = ScriptedModel(lambda prompt: {"cites": [1], "basis": "said", "answer": json.dumps(prompt)})
-        brief = await group.twins["ana"].brief(PROJECT, "Peanuts", FORTNIGHT)
+        brief = await group.twins["ana"].informant.brief(PROJECT, "Peanuts", FORTNIGHT)
         outputs.append([brief, await ask_ana(group, "Peanuts for €40?"), await ask_ana(group, "Peanuts?", echo)])
     assert outputs[0] == outputs[1]
 
@@ -181,8 +185,8 @@ async def test_an_answer_rests_on_its_citations_and_is_logged(
 async def test_each_wording_is_logged_once_for_each_asker(band: Group, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("actors.representing.brief.MAX_WANTS", 2)
     for topic in ["karaoke and jazz", "jazz and tea", "tea and karaoke"] * 2:
-        await band.twins["ana"].brief(PROJECT, topic, asker="ben")
-        await band.twins["ana"].brief(PROJECT, topic, program="scheduler")
+        await band.twins["ana"].informant.brief(PROJECT, topic, asker="ben")
+        await band.twins["ana"].informant.brief(PROJECT, topic, program="scheduler")
 
     records = [event.record for event in select_events(await band.world.journal.read("twin/ana"), Disclosed)]
     told = [(record.audience, record.program) for record in records for source in record.said if source.text == FOR]
@@ -216,7 +220,7 @@ async def test_a_colleagues_post_puts_no_words_into_a_twins_mouth() -> None:
     await post(group, "ana", "Thanks, more later.", asked)
     assert await group.list_quotes("ana") == ["Thanks, more later."]
 
-    brief = await group.twins["ana"].brief(PROJECT, "Who does the accounts?")
+    brief = await group.twins["ana"].informant.brief(PROJECT, "Who does the accounts?")
     assert [want.words for want in brief.wants] == ["Thanks, more later."]
     room = await group.decide(question="Who does the accounts?", mode="debate", lists=())
     assert "gladly" not in await group.read_everything(room, "ben")
@@ -233,10 +237,10 @@ async def test_a_post_is_not_quoted_for_one_entry_once_another_has_withheld_its_
     await post(group, "ana", words)
     assert await group.list_quotes("ana") == [words, words]
     twin = group.twins["ana"]
-    *_, poker = (await twin.brief(PROJECT, "Games")).wants
+    *_, poker = (await twin.informant.brief(PROJECT, "Games")).wants
 
     await twin.editor.correct(poker.id, "self", "restrict")
-    assert (await twin.brief(PROJECT, "Games")).list_sources() == []
+    assert (await twin.informant.brief(PROJECT, "Games")).list_sources() == []
 
 
 @pytest.mark.parametrize("wording", ["", "Outings must suit my son, who is two."])
@@ -246,8 +250,8 @@ async def test_old_words_reach_others_with_their_day(wording: str) -> None:
     await group.world.add_entry(Preference(subject="outings", score=1), 2017, audience="group", wording=wording)
     twin, llm = group.twins["ana"], group.world.llm
 
-    answer = await twin.answer_inquiry(PROJECT, "What must outings suit?", "ben")
-    brief = await twin.brief(PROJECT, "Outings")
+    answer = await twin.informant.answer_inquiry(PROJECT, "What must outings suit?", "ben")
+    brief = await twin.informant.brief(PROJECT, "Outings")
     await COMPARE_VIEWS.run(llm, ComparisonRequest("Outings", "", [brief]))
     await group.world.chat("ana", "What must outings suit?", asker="ben")
     for schema in ("InquiryReply", "ComparedViews", None):
@@ -263,5 +267,5 @@ async def test_a_post_reaches_others_with_its_day() -> None:
     group = await create_group(ana="")
     await group.allow("ana", mode="speak_for_me")
     posted = await post(group, "ana", "The minutes are out.")
-    [quoted] = (await group.twins["ana"].brief(PROJECT, "Minutes")).posts
+    [quoted] = (await group.twins["ana"].informant.brief(PROJECT, "Minutes")).posts
     assert quoted.said_on == posted.occurred_at.date()

@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
+from ingestion.extraction.job import LlmExtractor
 from negotiation.commands import CastVote, PostComment
 from negotiation.debate.commands import StatePosition
 from negotiation.plan.conflicts import RoomConflict
 from negotiation.room_state.messages import write_comment, write_hiding, write_withdrawal
 from negotiation.rooms import Rooms
-from offline.fallback import build_extractor
 from parley.errors import LlmUnavailable
 from parley.events.twin import WordsPosted
 from parley.identity import twin_address
@@ -66,7 +66,7 @@ async def group() -> Group:
 async def connect(group: Group, *claims: dict[str, Any]) -> ClaimModel:
     """Let an LLM read Ana's words."""
     model = ClaimModel(*claims)
-    group.world.dependencies = replace(group.world.dependencies, extractor=build_extractor(model))
+    group.world.dependencies = replace(group.world.dependencies, extractor=LlmExtractor(model))
     group.twins["ana"] = await group.world.twin("ana")
     return model
 
@@ -125,8 +125,8 @@ async def test_a_comment_before_guests_counts_outside_its_room_but_is_not_repeat
     assert list_ruled_out(await group.read(other, "ben")) == [STEW]
     assert "peanut" in str((await group.get_history(debate)).conversation.get_note("ana"))
     assert "zqxcrust" not in await group.read_everything(other, "ben") + await group.read_everything(debate, "ben")
-    assert "zqxcrust" not in str(await twin.brief(PROJECT, "pizza"))
-    assert not (await twin.editor.load_policy("elsewhere")).list_entries("mediator")
+    assert "zqxcrust" not in str(await twin.informant.brief(PROJECT, "pizza"))
+    assert not (await twin.policies.load("elsewhere")).list_entries("mediator")
     assert not twin.memory.fold.build_shared_profile(frozenset({PROJECT})).entries
     assert "zqxcrust" not in (await group.world.chat("ana", "Which pizza does Ana love?", asker="ben"))[0]
 
@@ -244,7 +244,7 @@ async def test_a_limit_in_a_comment_reaches_any_mediator(group: Group) -> None:
 async def test_a_comment_is_not_repeated_to_a_member_whom_its_room_left_out(group: Group) -> None:
     await comment(group, await group.decide("pizza", "soup", participants=["ana"]), "I love zqxcrust pizza.")
     assert await group.list_quotes("ana")
-    assert not (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
+    assert not (await group.twins["ana"].policies.load(PROJECT)).list_sayable()
 
 
 async def test_a_reply_is_read_without_the_guess_before_it() -> None:
@@ -263,7 +263,7 @@ async def test_repeating_a_view_in_a_comment_does_not_silence_it(group: Group) -
     await post(group, "ana", "I love pizza.")
     await comment(group, await open_room(group, admits_guests=True), "I love pizza.")
     await group.twins["ana"].memory.read_ahead_of_queue()
-    assert (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
+    assert (await group.twins["ana"].policies.load(PROJECT)).list_sayable()
 
 
 @pytest.mark.parametrize("is_withdrawn", [False, True])

@@ -5,8 +5,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.forms import Form
-from offline.fallback import build_matcher, build_twin_jobs
+from actors.representing.judging.llm import LlmMatcher
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
@@ -43,9 +44,9 @@ def make_question(world: TwinWorld) -> RoomQuestion:
 
 async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     question = replace(make_question(world), context=(NOTE,), **asked)
-    await (await world.twin("ana")).judge(question, DraftToJudge(options=question.options))
+    await (await world.twin("ana")).representative.judge(question, DraftToJudge(options=question.options))
     (prompt,) = model.prompts
     return str(prompt)
 
@@ -111,9 +112,9 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
     await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
 
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model))
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
-    await (await world.twin("ana")).editor.load_policy(PROJECT, replace(make_question(world), description=NOTE))
+    await (await world.twin("ana")).policies.load(PROJECT, replace(make_question(world), description=NOTE))
     (prompt,) = model.prompts
     assert (NOTE in str(prompt)) == is_member
 
@@ -125,10 +126,10 @@ async def test_a_search_for_conflicts_asks_about_no_occasion_of_a_mere_wish(
     entry = make_entry(value, scope=Scope(occasion="parties"))
     await world.journal.append([build_profile_event("ana", "parties", entry)], "t")
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model))
 
     query = ConflictQuery(question=make_question(world), options=())
-    await (await world.twin("ana")).find_conflicts(query)
+    await (await world.twin("ana")).conflicts.find_conflicts(query)
     assert len(model.prompts) == calls
 
 

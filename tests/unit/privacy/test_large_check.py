@@ -8,9 +8,11 @@ from typing import Any, override
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.state import Debate
 from negotiation.room_state.messages import write_confidence, write_note
-from offline.fallback import build_matcher, build_mediator, build_twin_jobs
 from parley.options import make_option
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextLimit
@@ -71,7 +73,7 @@ async def test_a_check_reads_few_entries_but_all_limits_and_all_that_the_mediato
     group = await Group.create(ana=[*make_likes(range(960)), *limits], ben=make_likes(range(1)))
     model = Listener()
     world = group.world
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     for person in group.twins:
         await group.allow(person, mode="speak_for_me")
 
@@ -80,7 +82,7 @@ async def test_a_check_reads_few_entries_but_all_limits_and_all_that_the_mediato
 
     async def hold_pass(news: Submission) -> None:
         await restart()
-        await group.submit(room, news, PassRequested(), mediator=build_mediator(model))
+        await group.submit(room, news, PassRequested(), mediator=LlmMediator(model))
 
     await restart()
     world.llm = model
@@ -117,13 +119,13 @@ async def test_a_check_is_brief_only_after_a_note_and_keeps_the_secrets_of_a_ful
     group = await Group.create(ana=make_likes(range(1_000)))
     model = Listener()
     world = group.world
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     group.twins["ana"] = twin = await world.twin("ana")
     question = RoomQuestion(id="1", room="1", project=PROJECT, text="Dinner?", participants=("ana",), asked_at=NOW)
 
     async def read_dishes(mode: str, *note: Source) -> set[int]:
         await group.allow("ana", mode=mode)
-        await twin.judge(
+        await twin.representative.judge(
             question, DraftToJudge(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=note)
         )
         return set(map(int, re.findall(r"dish (\d+)", str(model.calls[-1][1]["evidence"]))))
@@ -144,10 +146,10 @@ async def test_a_limit_keeps_its_persons_words_although_the_mediator_has_heard_t
     group = await Group.create(ana=[limit])
     model = Listener()
     world = group.world
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     question = RoomQuestion(id="1", room="1", project=PROJECT, text="Dinner?", participants=("ana",), asked_at=NOW)
     heard = [Source(id=limit.id, text=words)]
     draft = DraftToJudge(options=(make_option("Soup"),), is_proposal=True, may_strike=True, heard=heard)
 
-    await (await world.twin("ana")).judge(question, draft)
+    await (await world.twin("ana")).representative.judge(question, draft)
     assert words in str(model.calls[-1][1]["evidence"])

@@ -9,14 +9,17 @@ from unittest.mock import patch
 import pytest
 from pydantic_core import to_json
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.forms import Form
 from actors.knowing.twin_memory import TwinMemory
+from actors.representing.judging.llm import LlmMatcher
+from ingestion.extraction.job import LlmExtractor
+from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.state import Debate
 from negotiation.room_state.messages import write_comment, write_note, write_withdrawal
 from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
-from offline.fallback import build_extractor, build_matcher, build_mediator, build_twin_jobs
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
@@ -52,8 +55,8 @@ class Table(Group):
         table = await cls.create(ana="", ben="", cleo="")
         world = table.world
         table.model = EchoModel()
-        jobs = {"matcher": build_matcher(table.model), "extractor": build_extractor(table.model)}
-        world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(table.model), **jobs)
+        jobs = {"matcher": LlmMatcher(table.model), "extractor": LlmExtractor(table.model)}
+        world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(table.model), **jobs)
         await table.chat("ana", *ANAS, *more)
         await table.chat("ben", "I love pizza.")
         await table.chat("cleo", "I love pizza.")
@@ -64,7 +67,7 @@ class Table(Group):
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         self.room = config.question.room
-        return await super().run(replace(config, model="echo"), mediator=build_mediator(self.model))
+        return await super().run(replace(config, model="echo"), mediator=LlmMediator(self.model))
 
     async def chat(self, person: str, *messages: str) -> None:
         await self.world.chat(person, *messages)
@@ -89,7 +92,9 @@ class Table(Group):
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
             shown.append(
-                await self.twins[reader.person].load_explanations(self.room, history.conversation.list_hidden_ids())
+                await self.twins[reader.person].explanations.load_explanations(
+                    self.room, history.conversation.list_hidden_ids()
+                )
             )
         return find_markers(to_json(shown).decode())
 

@@ -7,7 +7,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from offline.fallback import build_extractor, build_matcher, build_twin_jobs
+from actors.hosting.jobs import LlmTwinJobs
+from actors.representing.judging.llm import LlmMatcher
+from ingestion.extraction.job import LlmExtractor
 from parley.posts import build_withdrawal_events
 from parley.profile.extraction import Extraction
 from parley.rooms.verdicts import DraftToJudge
@@ -51,7 +53,7 @@ async def test_a_hidden_message_still_vetoes_and_is_no_longer_spoken(was_read: b
     for room in rooms:
         assert "zqxcrust" not in await group.read_everything(room, "ben")
         assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
-    assert "zqxcrust" not in str(await group.twins["ana"].brief(PROJECT, "pizza"))
+    assert "zqxcrust" not in str(await group.twins["ana"].informant.brief(PROJECT, "pizza"))
     assert not group.twins["ana"].memory.fold.build_shared_profile(frozenset({PROJECT})).entries
     assert "I love zqxcrust pizza." in await group.list_quotes("ana")
 
@@ -67,8 +69,8 @@ async def test_a_hidden_message_enters_no_prompt_of_a_verdict(person: str) -> No
 
     async def read_prompts() -> str:
         model = ScriptedModel(judge_all)
-        await restart(group, person, jobs=build_twin_jobs(model), matcher=build_matcher(model))
-        await group.twins[person].judge(question, DraftToJudge(options=question.options))
+        await restart(group, person, jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
+        await group.twins[person].representative.judge(question, DraftToJudge(options=question.options))
         return str(model.prompts)
 
     assert "zqxbridge" in await read_prompts()
@@ -98,7 +100,7 @@ async def test_no_post_is_left_out_for_its_wording() -> None:
     texts = ["# No stairs", "No pets", "The gate sticks when it rains.", "门在下雨时会卡住。"]
     for text in texts:
         await post(group, "ana", text)
-    brief = await group.twins["ana"].brief(PROJECT, "The garden")
+    brief = await group.twins["ana"].informant.brief(PROJECT, "The garden")
     assert sorted(source.text for source in brief.list_sources()) == texts
 
 
@@ -119,7 +121,7 @@ async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdra
     model.complete.return_value = '{"statements": []}'
     projects = [group.world.project, replace(group.world.project, id="other", title="zqxclub")]
     group.world.list_person_projects = AsyncMock(return_value=projects)
-    await restart(group, "ana", extractor=build_extractor(model))
+    await restart(group, "ana", extractor=LlmExtractor(model))
     await group.twins["ana"].memory.read_ahead_of_queue()
     prompt = model.complete.call_args.args[0][-1].content
     assert "Ben: About the rota." in prompt
@@ -134,7 +136,7 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
 
     async def extract_too_late(*arguments: Any) -> Extraction:
         await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
-        return await build_extractor(group.world.llm).extract(*arguments)
+        return await LlmExtractor(group.world.llm).extract(*arguments)
 
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
     assert await group.list_quotes("ana") == []
@@ -157,7 +159,7 @@ async def test_only_members_twins_judge_with_the_conversation(is_member: bool, m
     group = await Group.create(ana="I love jazz.", ben="")
     model = ScriptedModel(judge_all)
     await post(group, "ben", "The Cellar is the place with the zqxband.")
-    await restart(group, "ana", jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    await restart(group, "ana", jobs=LlmTwinJobs(model), matcher=LlmMatcher(model))
     if not is_member:
         monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
     await group.decide("Cellar", "Loft")

@@ -1,6 +1,7 @@
 """A person's mode in a project, and where their posts may be used."""
 
 from copy import replace
+from dataclasses import FrozenInstanceError
 from typing import Any
 
 import pytest
@@ -25,9 +26,11 @@ POST = MessagePosted(message=Message(id="post", person="ana", text="I love tacos
 async def load_policy(group: Group, project: str = PROJECT, **arguments: Any) -> DisclosurePolicy:
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(await group.world.journal.read("twin/ana"))
-    policy = DisclosurePolicy(fold, project, **arguments)
-    policy.posts = await group.twins["ana"].memory.retrieval.shared.search_posts(policy, "")
-    return policy
+    return DisclosurePolicy.build(fold, project, **arguments)
+
+
+async def find_posts(group: Group, policy: DisclosurePolicy) -> list[str]:
+    return [post.text for post in await group.twins["ana"].memory.retrieval.shared.search_posts(policy, "")]
 
 
 @pytest.mark.parametrize("default", ["speak_for_me", None])
@@ -101,11 +104,17 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
 
     among_members = await load_policy(group, question=question)
     [entry] = among_members.list_entries("group")
-    assert [post.text for post in among_members.posts] == [POST.text]
+    assert await find_posts(group, among_members) == [POST.text]
     with_guests = await load_policy(group, question=replace(question, admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
-        assert (policy.list_entries("group"), policy.posts) == ([], [])
+        assert (policy.list_entries("group"), await find_posts(group, policy)) == ([], [])
         assert policy.profile.current == (replace(entry, audience="self"),)
 
     await group.twins["ana"].editor.correct(entry.id, "self", "restrict")
-    assert (await load_policy(group)).posts == []
+    assert await find_posts(group, await load_policy(group)) == []
+
+
+async def test_a_policy_cannot_be_changed() -> None:
+    policy = await load_policy(await Group.create(ana=""))
+    with pytest.raises(FrozenInstanceError):
+        policy.mode = "speak_for_me"

@@ -133,12 +133,12 @@ async def test_the_reason_of_a_verdict_does_not_leave_the_twin(mode: str) -> Non
     twin = group.twins["ana"]
     question = (await group.get_history(room)).get_config().question
     checks = [
-        (await twin.judge(question, DraftToJudge(options=question.options))).check,
-        await twin.preview_verdicts(question),
+        (await twin.representative.judge(question, DraftToJudge(options=question.options))).check,
+        await twin.representative.preview_verdicts(question),
     ]
     assert all(check.verdicts[0].vetoes for check in checks)
     assert REASON not in str(checks)
-    assert REASON in str(await twin.load_explanations(room))
+    assert REASON in str(await twin.explanations.load_explanations(room))
 
 
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])

@@ -7,9 +7,9 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from actors.chatting.interface import AnswerRequest, Reply, TextSink
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.profile.forms import Form
 from actors.knowing.profile.releases import ReleaseOverview, SourceRelease
-from offline.fallback import build_twin_jobs
 from parley.chat import Answer
 from parley.events.imports import FilesLinked
 from parley.events.room import ResultReached, VerdictsGiven
@@ -52,7 +52,7 @@ class Ana:
 
     async def list_heard(self, project: str = PROJECT, room: RoomQuestion | None = None) -> list[str]:
         await self.group.twins["ana"].memory.refresh()
-        policy = await self.group.twins["ana"].editor.load_policy(project, room)
+        policy = await self.group.twins["ana"].policies.load(project, room)
         return [entry.wording for entry in policy.list_entries("group")]
 
     async def open_room(self) -> RoomQuestion:
@@ -103,14 +103,14 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     await ana.group.release("ana", **projects)
     room = await ana.open_room()
     world = ana.group.world
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(EchoModel()), answerer=EchoAnswerer())
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(EchoModel()), answerer=EchoAnswerer())
     twin = await world.twin("ana")
 
     said = {
         "poll": await ana.group.read_everything(room.room, "ben"),
-        "position and note": await twin.write_position(room, "debate"),
-        "brief": await twin.brief(PROJECT, "sushi"),
-        "inquiry": await twin.answer_inquiry(PROJECT, "Sushi?", "ben"),
+        "position and note": await twin.representative.write_position(room, "debate"),
+        "brief": await twin.informant.brief(PROJECT, "sushi"),
+        "inquiry": await twin.informant.answer_inquiry(PROJECT, "Sushi?", "ben"),
         "chat": await world.ask("ana", "Do you like sushi?", "m1", asker="ben"),
     }
     assert {way: find_markers(str(words)) for way, words in said.items()} == dict.fromkeys(said, told)
@@ -130,8 +130,8 @@ async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana)
     assert (await ana.group.find_scores(room.room, "ana"))["Sushi"] > 4
 
     world = ana.group.world
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(ScriptedModel(shortlist_sushi)))
-    opening = await (await world.twin("ana")).write_position(room, "debate")
+    world.dependencies = replace(world.dependencies, jobs=LlmTwinJobs(ScriptedModel(shortlist_sushi)))
+    opening = await (await world.twin("ana")).representative.write_position(room, "debate")
     assert opening.position is None
     assert [source.text for source in opening.note] == ["I love sushi."]
 
@@ -142,7 +142,7 @@ async def test_a_shared_file_is_used_only_among_its_projects_members(ana: Ana) -
     assert await ana.list_heard(room=room) == [SUSHI]
 
     for elsewhere in (replace(room, admits_guests=True), replace(room, project="another")):
-        opening = await ana.group.twins["ana"].write_position(elsewhere, "debate")
+        opening = await ana.group.twins["ana"].representative.write_position(elsewhere, "debate")
         assert (opening.position, opening.note) == (None, ())
 
 

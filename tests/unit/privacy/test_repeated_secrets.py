@@ -35,7 +35,10 @@ async def state(pair: Pair, fields: dict[str, Any]) -> None:
 async def find_leaks(pair: Pair) -> set[str]:
     await pair.allow("ana", mode="speak_for_me")
     await pair.ana.editor.refresh_values()
-    texts = {"brief": await pair.ana.brief(PROJECT, "sushi"), "values": pair.model.prompts["WrittenValues"][-1]}
+    texts = {
+        "brief": await pair.ana.informant.brief(PROJECT, "sushi"),
+        "values": pair.model.prompts["WrittenValues"][-1],
+    }
     return {name for name, text in texts.items() if "sushi" in str(text).lower()}
 
 

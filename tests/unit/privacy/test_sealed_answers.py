@@ -31,7 +31,7 @@ async def group() -> Group:
 async def inquire(group: Group, basis: str, sure: Any = (), answers: Any = ()) -> TwinAnswer:
     reply = {"cites": [1], "basis": basis, "answer": "Gladly."}
     group.world.llm.play(Scenario(sure=dict(sure), answers={"InquiryReply": reply, **dict(answers)}))
-    return await group.twins["ana"].answer_inquiry(PROJECT, QUESTION, "ben")
+    return await group.twins["ana"].informant.answer_inquiry(PROJECT, QUESTION, "ben")
 
 
 async def chat(group: Group, reply: str, **scenario: Any) -> Answer:

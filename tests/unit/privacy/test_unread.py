@@ -140,7 +140,7 @@ async def test_a_confirmation_recounts_an_open_room() -> None:
     assert history.current.result.provisional
 
     await confirm(group)
-    check = await group.twins["ana"].preview_verdicts(history.build_question(history.current))
+    check = await group.twins["ana"].representative.preview_verdicts(history.build_question(history.current))
     assert has_changed(history.current.checks["ana"], check)
     assert not (await group.submit(room, ProfileChanged(person="ana"))).provisional
 

@@ -9,9 +9,10 @@ from typing import Any
 
 from actors.knowing.profile.forms import Form
 from actors.knowing.profile.value_summary import build_summary
+from actors.representing.judging.llm import LlmMatcher
 from actors.representing.judging.request import MatchRequest, MatchResult
 from actors.twin import Twin
-from offline.fallback import build_extractor, build_matcher
+from ingestion.extraction.job import LlmExtractor
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError
 from parley.ports import ChatMessage
@@ -58,7 +59,7 @@ class ShownMatcher(OfflineMatcher):
     """Scores by code, after showing the model the prompts that it would get."""
 
     def __init__(self, model: ScriptedModel) -> None:
-        self._llm = build_matcher(model)
+        self._llm = LlmMatcher(model)
 
     async def match(self, request: MatchRequest) -> MatchResult:
         with suppress(LlmError):
@@ -75,7 +76,7 @@ class Pair(Group):
         super().__init__(TwinWorld({"ana": "Ana", "ben": "Ben"}, self.model), {})
         self.world.dependencies = replace(
             self.world.dependencies,
-            extractor=build_extractor(self.model),
+            extractor=LlmExtractor(self.model),
             matcher=ShownMatcher(self.model),
             schedule_values=self._schedule,
         )

@@ -62,7 +62,7 @@ async def test_a_view_on_a_project_is_in_the_account_and_counts_only_there(pair:
     assert "zqxbanners (in Trip)" in await write(pair)
     assert await pair.list_values() == [VALUE]
     for project, expected in (PROJECT, [VALUE]), ("choir", []):
-        policy = await pair.ana.editor.load_policy(project)
+        policy = await pair.ana.policies.load(project)
         assert [statement.text for statement in policy.profile.value_summary] == expected
 
 

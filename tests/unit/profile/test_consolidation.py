@@ -77,7 +77,7 @@ class Ana(VolatileTwin):
         return (await self.import_files([GivenFile("diary.md", text.encode())])).cautions
 
     async def load_policy(self) -> DisclosurePolicy:
-        return await self.twin.editor.load_policy(PROJECT.id)
+        return await self.twin.policies.load(PROJECT.id)
 
     async def list_links(self) -> list[EntriesLinked]:
         return select_events(await self.journal.read_all("twin/ana"), EntriesLinked)

@@ -145,7 +145,7 @@ def make_extracted(number: int, about: str) -> StoredEvent:
 
 
 def list_said_in_rooms(*events: StoredEvent) -> list[str]:
-    policy = DisclosurePolicy(fold(*events), "p", default_mode="speak_for_me")
+    policy = DisclosurePolicy.build(fold(*events), "p", default_mode="speak_for_me")
     return [entry.value.to_edge().object for entry in policy.list_entries("group")]
 
 
@@ -250,7 +250,9 @@ def test_ballots_use_all_private_entries() -> None:
         make_preference(3, "", value={"type": "allergy", "allergen": "mussel"}, private=True, confidential=True),
         make_preference(4, "", value=absence, private=True, confidential=True),
     ]
-    assert {entry.id for entry in DisclosurePolicy(fold(*events), "p").profile.current} == {str(x.id) for x in events}
+    assert {entry.id for entry in DisclosurePolicy.build(fold(*events), "p").profile.current} == {
+        str(x.id) for x in events
+    }
 
 
 def test_a_request_for_secrecy_takes_back_the_values_that_an_llm_wrote() -> None:

@@ -91,13 +91,14 @@ class Life:
 
     def list_used(self) -> list[str]:
         return [
-            entry.quote for entry in DisclosurePolicy(self.fold, "trip", default_mode="speak_for_me").profile.current
+            entry.quote
+            for entry in DisclosurePolicy.build(self.fold, "trip", default_mode="speak_for_me").profile.current
         ]
 
     def list_spoken(self) -> list[str]:
         return [
             entry.quote
-            for entry in DisclosurePolicy(self.fold, "trip", default_mode="speak_for_me").list_entries("group")
+            for entry in DisclosurePolicy.build(self.fold, "trip", default_mode="speak_for_me").list_entries("group")
         ]
 
 
@@ -401,7 +402,7 @@ def test_no_import_ends_or_relaxes_a_hard_limit_unasked(kind: str, dated_by: str
     life.read("limit", 0, value=limit)
 
     def is_whole() -> bool:
-        entry = DisclosurePolicy(life.fold, "trip").profile.by_id[life.ids["limit"]]
+        entry = DisclosurePolicy.build(life.fold, "trip").profile.by_id[life.ids["limit"]]
         return not (entry.superseded_at or entry.valid_until or entry.paused)
 
     life.read("news", 9, dated_by=dated_by, **news)
@@ -597,12 +598,13 @@ def test_no_links_break_the_safety_rules(
     for name, statement in zip("abcdef", statements, strict=True):
         life.say(name, **statement)
     life.correct("a", change)
-    before = DisclosurePolicy(life.fold, "trip", default_mode="speak_for_me").profile
+    before = DisclosurePolicy.build(life.fold, "trip", default_mode="speak_for_me").profile
     for link in links:
         life.link(*link)
 
     after = {
-        entry.id: entry for entry in DisclosurePolicy(life.fold, "trip", default_mode="speak_for_me").profile.entries
+        entry.id: entry
+        for entry in DisclosurePolicy.build(life.fold, "trip", default_mode="speak_for_me").profile.entries
     }
     assert "a" not in life.list_used()
     for old in before.current:

@@ -8,10 +8,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.hosting.jobs import LlmTwinJobs
 from actors.knowing.occasions import JudgedOccasions
 from actors.knowing.profile.selection import select_for_question
 from actors.knowing.profile.validity import resolve_entries
-from offline.fallback import build_twin_jobs
+from offline import fallback
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmUnavailable
 from parley.options import Option
@@ -61,7 +62,9 @@ async def check(
     terms = {"project": "choir", "text": text, "topics": ["food"] if "eat" in text else []}
     question = make_question(*lists, **terms)
     stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
-    fits = await build_twin_jobs(model).judge_occasions(stated, question, JudgedOccasions())
+    fits = await (LlmTwinJobs(model) if model else fallback.build_twin_jobs()).judge_occasions(
+        stated, question, JudgedOccasions()
+    )
     selected = select_for_question(stated, question, fits)
     verdicts = await judge_options(selected, *lists, matcher=OfflineMatcher(), **terms)
     return list(map(get_status, verdicts[: len(options)]))

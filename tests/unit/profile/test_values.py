@@ -94,7 +94,7 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_the_judge_a
     pair.model.prompts.clear()
 
     public = [await pair.say("What do you value, and why sushi?", asker="ben"), str(pair.world.graph.stored)]
-    public.append((await pair.ana.brief(PROJECT, "dinner")).model_dump_json())
+    public.append((await pair.ana.informant.brief(PROJECT, "dinner")).model_dump_json())
     public.append(str(await pair.world.journal.read(f"room/{await pair.decide('sushi', 'soup')}")))
     private.append(str(pair.model.prompts.pop("Judgements")))
     assert "zqxreason" in str(pair.model.prompts.pop("Chances"))
@@ -192,7 +192,7 @@ async def test_a_withdrawn_account_is_no_longer_shown_as_evidence(pair: Pair) ->
 async def test_explanations_that_cross_a_request_to_forget_are_not_kept(pair: Pair) -> None:
     entry = await pair.find_entry("ana", "pizza")
     pair.model.meanwhile = lambda: pair.ana.editor.correct(entry, "not_me", "c")
-    assert "I love pizza" not in str(await pair.ana.load_explanations(await pair.decide("Pizza", "Soup")))
+    assert "I love pizza" not in str(await pair.ana.explanations.load_explanations(await pair.decide("Pizza", "Soup")))
 
 
 async def test_a_change_of_mind_ends_what_cites_the_old_view(pair: Pair) -> None:

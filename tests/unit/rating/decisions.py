@@ -43,7 +43,7 @@ async def decide(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
 async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
     history = await group.get_history(room)
     decision = (await group.world.read_plan()).find_decision(room)
-    return await find_conflict(history, decision, person, group.twins[person].find_conflicts)
+    return await find_conflict(history, decision, person, group.twins[person].conflicts.find_conflicts)
 
 
 async def import_appointment(group: Group, uid: str = "audit") -> None:

@@ -95,7 +95,7 @@ def make_fold(*known: ProfileEntry | Busy) -> ProfileFold:
 
 
 def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
-    return DisclosurePolicy(make_fold(*known), "trip", default_mode=mode)
+    return DisclosurePolicy.build(make_fold(*known), "trip", default_mode=mode)
 
 
 async def opt_in(twin: Twin, project: str) -> None:

@@ -22,7 +22,7 @@ async def test_a_winner_is_named_only_on_evidence(options: tuple[str, ...], summ
     request = RecommendationRequest(
         id="r", context="Which?", options=options, project=None, asked_at=group.world.clock.now()
     )
-    assert summary in summarise_advice(await group.twins["ana"].recommend(request))
+    assert summary in summarise_advice(await group.twins["ana"].recommender.recommend(request))
 
 
 async def test_explanations_stay_out_of_the_room_and_survive_a_restart_but_not_forgetting() -> None:
@@ -32,10 +32,10 @@ async def test_explanations_stay_out_of_the_room_and_survive_a_restart_but_not_f
     await group.allow("ana", mode="speak_for_me")
     room = await group.decide("Pizza", "Sushi")
     assert "Osaka" not in str(await group.world.journal.read(f"room/{room}"))
-    assert "Osaka" in str(await (await group.world.twin("ana")).load_explanations(room))
+    assert "Osaka" in str(await (await group.world.twin("ana")).explanations.load_explanations(room))
 
     await group.world.chat("ana", "Forget what I said about olives.")
-    assert await (await group.world.twin("ana")).load_explanations(room) == {}
+    assert await (await group.world.twin("ana")).explanations.load_explanations(room) == {}
 
 
 async def test_asking_for_advice_is_no_evidence() -> None:
@@ -45,4 +45,4 @@ async def test_asking_for_advice_is_no_evidence() -> None:
     request = RecommendationRequest(
         id="r", context=question, options=("origami", "bouldering"), project=None, asked_at=world.clock.now()
     )
-    assert (await (await world.twin("ana")).recommend(request)).needs_rating
+    assert (await (await world.twin("ana")).recommender.recommend(request)).needs_rating

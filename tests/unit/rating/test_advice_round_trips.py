@@ -82,7 +82,7 @@ async def test_a_request_takes_two_and_is_judged_with_the_projects_notes() -> No
     request = RecommendationRequest(id="r", context=QUESTION, options=None, project="flat", asked_at=NOW, notes=notes)
     ana = await make_twin(model)
     await ana.journal.append([await ana.build_message(QUESTION, "earlier", NOW)], "waiting")
-    record = await ana.twin.recommend(request)
+    record = await ana.twin.recommender.recommend(request)
     assert not model.expected
     assert "need an oven" in model.last_prompt
     assert word_for_group(record) == GroupQuestion(

@@ -63,10 +63,13 @@ async def make_twin(*entries: ProfileEntry) -> Twin:
 async def test_confidential_tastes_change_verdicts_but_no_words() -> None:
     confiding = await make_twin(OPEN, *CONFIDENTIAL)
     plain = await make_twin(OPEN)
-    opening = await plain.write_position(QUESTION, "poll")
-    assert replace(await confiding.write_position(QUESTION, "poll"), limits_digest=opening.limits_digest) == opening
+    opening = await plain.representative.write_position(QUESTION, "poll")
+    assert (
+        replace(await confiding.representative.write_position(QUESTION, "poll"), limits_digest=opening.limits_digest)
+        == opening
+    )
 
-    check = await confiding.preview_verdicts(QUESTION)
+    check = await confiding.representative.preview_verdicts(QUESTION)
     verdicts = {option.label: check.get_verdict(option.id) for option in QUESTION.options}
     assert verdicts["Karaoke"].rating < 2.5 < verdicts["Norway"].rating
     assert [label for label, verdict in verdicts.items() if verdict.vetoes] == ["Prawns"]
@@ -80,7 +83,7 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
     events_by_run = []
     for known in (plain, confidential):
         harness = RoomHarness(config)
-        ana = await make_twin(known)
+        ana = (await make_twin(known)).representative
         if known is plain:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
@@ -92,7 +95,9 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
 
 async def test_recommendations_use_confidential_entries() -> None:
     asked = RecommendationRequest(id="r", context="Tonight?", options=("Karaoke", "Chess"), project=None, asked_at=NOW)
-    assert [advice.option.label for advice in (await (await make_twin(*CONFIDENTIAL)).recommend(asked)).advice] == [
+    assert [
+        advice.option.label for advice in (await (await make_twin(*CONFIDENTIAL)).recommender.recommend(asked)).advice
+    ] == [
         "Chess",
         "Karaoke",
     ]
@@ -118,7 +123,7 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
 async def test_only_the_note_of_a_provisional_room_names_the_need() -> None:
     harness = RoomHarness(make_config(["ana", "ben"], {"lists": [{"name": "dinner", "options": ["mystery"]}]}))
     result = await harness.room(
-        cast(Any, await make_twin(make_entry(PEANUT, private=True))), RoomPerson("ben", {"mystery": 5})
+        cast(Any, (await make_twin(make_entry(PEANUT, private=True))).representative), RoomPerson("ben", {"mystery": 5})
     ).run()
     events = str(
         [x for x in await harness.events() if not isinstance(x.event, PositionWritten) or x.event.opening.position]

@@ -7,7 +7,7 @@ import pytest
 
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.representing.judging.judge import Judge
-from offline.fallback import build_matcher
+from actors.representing.judging.llm import LlmMatcher
 from parley.profile.conditions import Conditional
 from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy
@@ -40,9 +40,7 @@ def obey(data: Any) -> object:
 
 
 async def judge(model: ScriptedModel, policy: DisclosurePolicy) -> TwinVerdicts:
-    response = await Judge(build_matcher(model), make_fold()).judge(
-        policy, DINNER, DraftToJudge(options=DINNER.options)
-    )
+    response = await Judge(LlmMatcher(model), make_fold()).judge(policy, DINNER, DraftToJudge(options=DINNER.options))
     return response.check
 
 
@@ -72,8 +70,7 @@ async def test_a_twin_repeats_its_prompt_even_after_a_vote() -> None:
     policy = make_policy(make_entry(PEANUT), make_entry(like("rice")))
     await judge(model, policy)
     vote = OwnChoice(subject="room/r1#dinner", question="Which?", options=[{"label": "Rice", "score": 1}], at=NOW)
-    policy.profile = replace(policy.profile, decisions={"vote": vote})
-    await judge(model, policy)
+    await judge(model, replace(policy, whole=replace(policy.whole, decisions={"vote": vote})))
 
     first, again = model.prompts
     assert first == again

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from offline.fallback import build_matcher
+from actors.representing.judging.llm import LlmMatcher
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
@@ -37,7 +37,7 @@ async def test_a_comment_with_a_new_price_makes_the_closing_provisional_and_the_
     twins = []
     for person, values in KNOWN.items():
         events = [build_profile_event(person, value.key, make_entry(value)) for value in values]
-        twins.append(ProfileTwin(person, events, NOW, matcher=build_matcher(ScriptedModel(judge))))
+        twins.append(ProfileTwin(person, events, NOW, matcher=LlmMatcher(ScriptedModel(judge))))
 
     options = [OptionRequest(text=label, facts=priced(label, 380, "GBP").facts) for label in ("Leeds", "Lisbon")]
     terms = {"lists": [{"name": "trip", "options": options}], "wait_for_people": True, "mode": "poll"}

@@ -9,8 +9,8 @@ import pytest
 from actors.knowing.profile.fold import ProfileFold
 from actors.representing.judging.answers import record_answer
 from actors.representing.judging.judge import Judge
+from actors.representing.judging.llm import LlmMatcher
 from actors.representing.judging.times import list_busy_times
-from offline.fallback import build_matcher
 from parley.llm.cause import limit_llm_time
 from parley.options import Facts, Option, Task, make_option
 from parley.profile.calendars import Busy, KnownBusy
@@ -89,7 +89,7 @@ async def test_a_diet_lets_others_have_a_dish_unless_such_dishes_could_fill_the_
     limit: Diet | Allergy, offered: str, picks: int, vetoes: int
 ) -> None:
     menu = make_list("menu", *offered.split(", "), picks=picks)
-    verdicts = await judge_options(make_profile(limit), menu, matcher=build_matcher(ScriptedLlm()))
+    verdicts = await judge_options(make_profile(limit), menu, matcher=LlmMatcher(ScriptedLlm()))
     assert (sum(bool(verdict.vetoes) for verdict in verdicts), verdicts[0].rating) == (vetoes, 0)
 
 
@@ -98,7 +98,7 @@ async def test_a_matcher_that_hangs_clears_no_limit() -> None:
         async def complete(self, *_: object, **__: object) -> None:
             await asyncio.Event().wait()
 
-    judge = Judge(build_matcher(cast(Any, Hanging())), ProfileFold("ana", "Ana", "UTC"))
+    judge = Judge(LlmMatcher(cast(Any, Hanging())), ProfileFold("ana", "Ana", "UTC"))
     with limit_llm_time(0):
         check = await judge.check(make_profile(PEANUT), make_question(DINNER), DraftToJudge(options=DINNER.options))
     assert (bool(check.llm_failure), check.known_limits) == (True, ())
@@ -135,7 +135,7 @@ async def test_a_yes_to_one_motion_says_nothing_about_another() -> None:
 
 @pytest.mark.parametrize(("days_ago", "status"), [(1, "met"), (7, "unknown")])
 async def test_an_answer_about_an_undated_option_lapses_after_a_week(days_ago: int, status: str) -> None:
-    doubting = build_matcher(ScriptedModel(lambda data: judge_all(data, "unknown")))
+    doubting = LlmMatcher(ScriptedModel(lambda data: judge_all(data, "unknown")))
     profile = answered(make_option("The lake"), TextLimit(text="I need a lift"), possible=True, days_ago=days_ago)
     assert await list_statuses(profile, "The lake", matcher=doubting) == [status]
 

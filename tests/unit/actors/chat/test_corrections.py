@@ -6,8 +6,9 @@ from datetime import timedelta
 
 import pytest
 
+from actors.chatting.job import LlmAnswerer
 from actors.knowing.profile.corrections import list_corrected_views
-from offline.fallback import build_answerer, build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.chat import Answer
 from parley.profile.tastes import Preference
 from parley.testing import Scenario, entry
@@ -45,8 +46,8 @@ async def say(group: Group, message: str, *script: Script, claims: tuple[dict[st
         return json.dumps({"statements": found})
 
     world = group.world
-    answerer = build_answerer(ScriptedModel(*script), world.dependencies.embedder)
-    extractor = build_extractor(ScriptedModel(extract))
+    answerer = LlmAnswerer(ScriptedModel(*script))
+    extractor = LlmExtractor(ScriptedModel(extract))
     world.dependencies = replace(world.dependencies, answerer=answerer, extractor=extractor)
     answer = await send(world, message)
     group.twins["ana"] = await world.twin("ana")

@@ -123,7 +123,9 @@ async def test_an_inquiry_reads_as_much_of_the_plan_as_fits(monkeypatch: pytest.
     group = await Group.create(ana="I love fences.", ben="")
     await group.allow_everything("ana")
     await group.world.amend_plan(FENCE, GARDEN, HEDGE)
-    await (await group.world.twin("ana")).answer_inquiry(PROJECT, "Fences, or a hedge for the neighbours?", "ben")
+    await (await group.world.twin("ana")).informant.answer_inquiry(
+        PROJECT, "Fences, or a hedge for the neighbours?", "ben"
+    )
 
     [prompt] = group.world.llm.list_prompts("InquiryReply")
     assert ("A hedge" in prompt, "apple trees" in prompt, "Chain link" in prompt) == (True, False, False)

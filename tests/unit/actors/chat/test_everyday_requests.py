@@ -65,6 +65,6 @@ async def test_a_statement_counts_against_an_option_in_other_words(
     request = RecommendationRequest(
         id="r", context="Lunch", project=None, options=(option,), asked_at=world.clock.now()
     )
-    (advice,) = (await (await world.twin("ana")).recommend(request)).advice
+    (advice,) = (await (await world.twin("ana")).recommender.recommend(request)).advice
     assert advice.verdict.rating < NO_OPINION
     assert (bool(advice.verdict.vetoes), advice.verdict.doubts) == (is_vetoed, ())

@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from offline.fallback import build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.errors import LlmUnavailable
 from parley.ports import ChatMessage
 from tests.unit.actors.chat.support import Script, ScriptedModel, list_profile, make_world, send
@@ -38,7 +38,7 @@ class HeldExtractor(ScriptedModel):
 def set_up(*answers: Script) -> tuple[TwinWorld, HeldExtractor]:
     world = make_world(ScriptedModel(*answers))
     extractor = HeldExtractor()
-    world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
+    world.dependencies = replace(world.dependencies, extractor=LlmExtractor(extractor))
     return world, extractor
 
 
@@ -48,7 +48,7 @@ async def test_a_bare_question_is_never_extracted_even_if_it_is_projected_first(
         await world.ask("ana", "Where should we eat?", "m1", "ana")
     twin = await world.twin("ana")
     await twin.memory.observe([])
-    assert (await twin.reply("of ana", "m1")).text == "At Lume."
+    assert (await twin.replier.reply("of ana", "m1")).text == "At Lume."
     assert not await list_profile(world)
     assert not extractor.prompts
 
@@ -93,7 +93,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     await successor.memory.profile()
     await successor.memory.read_messages(queue.call_args.args[1])
     assert len((await successor.memory.profile()).limits) == 1
-    assert "I have noted “Allergic to sesame" in (await successor.reply("of ana", "m1")).full_text
+    assert "I have noted “Allergic to sesame" in (await successor.replier.reply("of ana", "m1")).full_text
     assert len(extractor.prompts) == 1
 
 
@@ -132,7 +132,7 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
         "What matters most to you on a trip? [chat] [no statement]",  # It overlooks the answer.
     )
     world = make_world(model)
-    world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
+    world.dependencies = replace(world.dependencies, extractor=LlmExtractor(extractor))
 
     assert (await send(world, "Interview me")).full_text == "Are you vegan?"
     assert "interview them" in model.prompts[0]

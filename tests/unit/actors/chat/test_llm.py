@@ -8,10 +8,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chatting.interface import AnswerRequest, ChatPassage, CommandTarget, discard_text
-from actors.chatting.job import check_ability
+from actors.chatting.job import LlmAnswerer, check_ability
 from actors.chatting.llm import LlmAnswerGenerator, select_with_llm
 from actors.chatting.rendering import build_messages, select_evidence
-from offline.fallback import build_answerer
 from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
@@ -21,7 +20,6 @@ from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.testing.scripted.evidence import read_items
-from tests.encoders import remembering_embedder
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, make_request, script_command
 
@@ -198,7 +196,7 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
         raise LlmUnavailable("down")
 
     sink = AsyncMock()
-    reply = await build_answerer(AsyncMock(stream=break_off), remembering_embedder()).answer(make_request("Hm?"), sink)
+    reply = await LlmAnswerer(AsyncMock(stream=break_off)).answer(make_request("Hm?"), sink)
     sink.assert_awaited_once_with("It is not")
     assert reply.receipts[0].text.startswith("The LLM is unavailable.")
 
@@ -215,7 +213,7 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
 )
 async def test_unusable_output_gives_a_notice_and_search_results(script: list[Script]) -> None:
     request = make_request("Is the tent green?", make_passage("The tent is green."))
-    reply = await build_answerer(ScriptedModel(*script), remembering_embedder()).answer(request, discard_text)
+    reply = await LlmAnswerer(ScriptedModel(*script)).answer(request, discard_text)
     assert reply.kind == "unanswered"
     assert reply.receipts[0].text.startswith("The LLM could not answer this.")
     assert "The tent is green." in reply.receipts[1].text

@@ -5,7 +5,7 @@ from copy import replace
 
 import pytest
 
-from offline.fallback import build_extractor
+from ingestion.extraction.job import LlmExtractor
 from parley.profile.entries import ProfileEntry
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_citation, script_command
 from tests.unit.actors.world import TwinWorld
@@ -27,7 +27,7 @@ def script_claim(needs: str, **claim: object) -> Script:
 
 
 async def reply(world: TwinWorld, message: str, extractor: ScriptedModel) -> list[ProfileEntry]:
-    world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
+    world.dependencies = replace(world.dependencies, extractor=LlmExtractor(extractor))
     await world.chat("ana", message)
     profile = await (await world.twin("ana")).memory.profile()
     return [entry for entry in profile.current if entry.origin == "llm"]

@@ -1,0 +1,184 @@
+"""Answer the chat messages that wait for a twin: each one once, and a sender's in order.
+
+`TwinChat.answer` in `actors/chatting/twin_chat.py` writes each answer.
+"""
+
+import asyncio
+from collections.abc import Sequence
+from copy import replace
+
+from actors.chatting.interface import Reply
+from actors.chatting.request import build_request
+from actors.chatting.retrieval import RetrievalRequest, Retrieved
+from actors.chatting.sayable import select_sayable
+from actors.chatting.stopwatch import Stopwatch
+from actors.chatting.twin_chat import TwinChat, build_answer_event
+from actors.hosting.dependencies import TwinDependencies
+from actors.knowing.policies import Policies
+from actors.knowing.profile.disclosure import DisclosurePolicy
+from actors.knowing.profile_editor import ProfileEditor
+from actors.knowing.similarity import SimilarityService
+from actors.knowing.twin_memory import TwinMemory
+from actors.representing.brief import join_answer
+from actors.representing.disclosure_log import DisclosureLog
+from actors.representing.discretion import Utterances
+from parley.chat import Answer
+from parley.cost import Cost, collect_costs
+from parley.errors import RetrievalError
+from parley.events.chat import MessageAnswered, MessageSent
+from parley.identity import is_planner_id, make_chat_key, twin_address
+from parley.journal import NewEvent, StoredEvent, select
+from parley.records import Evidence
+from parley.rooms.debate import Source
+from parley.system.log import bind_scope
+
+
+def _find_widest_policy(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
+    """Return the disclosure policy under which the twin may share the most profile entries among `cited`.
+
+    Somebody who asks the twin a question may have several projects in common with its person, and each project has one
+    of the `policies`. The answer is checked for privacy, and logged, under the project that this picks.
+    """
+    ids = {evidence.id for evidence in cited}
+    return max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
+
+
+class Replier:
+    """Takes stored messages from the journal, has them answered, and stores the answers."""
+
+    def __init__(
+        self,
+        chat: TwinChat,
+        memory: TwinMemory,
+        editor: ProfileEditor,
+        policies: Policies,
+        log: DisclosureLog,
+        dependencies: TwinDependencies,
+    ) -> None:
+        self._chat = chat
+        self._memory = memory
+        self._editor = editor
+        self._policies = policies
+        self._log = log
+        self._dependencies = dependencies
+        self._person = memory.principal.uid
+        self._stream = twin_address(self._person)
+        self._similarity = SimilarityService(dependencies.embedder)
+        self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
+
+    async def warm_up(self) -> None:
+        """Load and cache the profile's indexes and vectors, so that the first chat message is answered sooner.
+
+        Raises:
+            RetrievalError: The vector store is unavailable.
+        """
+        no_message = RetrievalRequest(text="", session_id="", event_id="", asker=self._person)
+        build_request(no_message, Retrieved(), self._memory.fold, self._dependencies.clock.now())
+        await self._memory.load_vectors()
+
+    async def reply(self, session_id: str, message_id: str) -> Answer:
+        """Answer a chat message that the caller has already stored in the journal, and store the answer.
+
+        The sender's earlier unanswered messages in the session are answered first. A repeated call returns the stored
+        answer.
+
+        Raises:
+            RetrievalError: The journal has no such message.
+        """
+        await self._memory.refresh()
+        key = make_chat_key(session_id, message_id, "twin")
+
+        while key in self._memory.fold.state.unanswered:
+            sender = self._memory.fold.state.unanswered[key].narrow(MessageSent).event.sender
+            async with self._session_locks.setdefault((session_id, sender), asyncio.Lock()):
+                if key not in self._memory.fold.state.unanswered:  # Another call has answered it meanwhile.
+                    break
+                message = self._find_oldest_unanswered(session_id, sender)
+                with bind_scope(transaction=message.transaction_id):
+                    answer = await self._answer_and_commit(message)
+                if message.event.message_id == message_id:
+                    return answer
+
+        stored = await self._dependencies.journal.find(self._stream, key)
+        if stored is None:
+            raise RetrievalError(f"no message {message_id} in session {session_id}")
+        (shown,) = await self._dependencies.journal.hide_withdrawn([stored])
+        return shown.narrow(MessageAnswered).event.answer
+
+    async def stop_replies(self, session_id: str) -> None:
+        """Cancel the replies, running or queued, to the messages that the twin's own person sent in a chat session."""
+        await self._memory.refresh()
+        for message in select(self._memory.fold.state.unanswered.values(), MessageSent):
+            if message.event.session_id == session_id and message.event.sender == self._person:
+                self._chat.stop(message)
+
+    def _find_oldest_unanswered(self, session_id: str, sender: str) -> StoredEvent[MessageSent]:
+        """Return the sender's oldest chat message in this session that has no answer yet. There must be one."""
+        unanswered = select(self._memory.fold.state.unanswered.values(), MessageSent)
+        in_session = (message for message in unanswered if message.event.session_id == session_id)
+        return next(message for message in in_session if message.event.sender == sender)
+
+    async def _answer_and_commit(self, message: StoredEvent[MessageSent]) -> Answer:
+        """Answer one chat message, then store the answer and its LLM cost in the journal.
+
+        If the message was a command, such as "forget that", the command's events are stored in the same transaction.
+        """
+        costs: list[Cost] = []
+        with collect_costs(costs):
+            stopwatch = Stopwatch()
+            search = await self._chat.plan_search(message)
+            if search.projects:
+                answer, changes = await self._answer_member(message, search, sorted(search.projects), stopwatch)
+            else:
+                answer, changes = await self._chat.answer(message, search, stopwatch)
+        recorded = await self._memory.recorder.report(str(message.id))
+        answer = replace(answer, cost=sum(costs, recorded.cost))
+
+        answered = build_answer_event(message, answer, self._dependencies.clock.now())
+        if changes:
+            await self._editor.commit([answered, *changes], message.transaction_id)
+        else:
+            await self._memory.commit([answered], message.transaction_id)
+        self._memory.fold.state.unanswered.pop(answered.key, None)  # In an imported journal, the answer may come first.
+        return answer
+
+    async def _answer_member(
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, projects: Sequence[str], stopwatch: Stopwatch
+    ) -> tuple[Answer, Sequence[NewEvent]]:
+        """Answer a chat message from a teammate or a planner program, using only what the person shares with them.
+
+        A reply that an LLM wrote is sent only if the twin is sure enough that its person would be content with it. Any
+        words of the person that the reply cites are added to the person's disclosure log, their record of what was
+        shared with whom. Quotes of other people are not logged, because their authors may withdraw them.
+
+        Args:
+            search: The request with which the twin's memory is searched for the message.
+            projects: The IDs of the projects that the sender and the person have in common. If the message was sent in
+                one of these, the twin uses only what that project may hear.
+            stopwatch: Measures the time spent searching.
+
+        Returns:
+            The answer, and the events to store with it.
+        """
+        sent = message.event
+        projects = [project for project in projects if project == sent.project] or projects
+        policies = [await self._policies.load(project) for project in projects]
+        sayable = await select_sayable(policies, sent.content, self._memory.selector, self._similarity, search.cited)
+
+        async def is_sure(reply: Reply) -> bool:
+            """Return whether the twin's person would likely be content for the asker to read `reply` and its quotes."""
+            text = join_answer(reply.text, [cited.quote for cited in reply.evidence])
+            rated = Utterances(
+                [text], {"question": sent.content}, [cited.id for cited in reply.evidence], [sent.content]
+            )
+            return await self._dependencies.jobs.is_sure(
+                _find_widest_policy(policies, reply.evidence), self._memory.selector, rated
+            )
+
+        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable), stopwatch, is_sure)
+
+        said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
+        widest = _find_widest_policy(policies, answer.evidence)
+        asker = None if is_planner_id(sent.sender) else sent.sender
+        await self._log.record_briefing(widest.project, said, asker, program=sent.program, question=sent.content)
+        return answer, changes
