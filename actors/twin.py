@@ -4,7 +4,7 @@ This file only assembles the twin from its parts. The API (`serving/api/`) and r
 those. On a server, `actors/hosting/` runs twins on Ray, but no part depends on that.
 
 `TwinDependencies` brings the stores and the LLM. It is filled in `serving/twins/` for a server, and in
-`scenarios/library/volatile/twin.py` for the library. These of its fields send prompts:
+`scenarios/library/in_memory/twin.py` for the library. These of its fields send prompts:
 
 - `answerer` is `LlmAnswerer` in `actors/chatting/job.py`, for the chat.
 - `matcher` is `LlmMatcher` in `actors/representing/judging/llm.py`, for verdicts.

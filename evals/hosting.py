@@ -36,8 +36,8 @@ from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.settings import Settings
 from parley.system.processes import tune_interpreter
-from scenarios.library.volatile.index import VolatileIndex
-from scenarios.library.volatile.twin import VolatileMemoryStore, VolatileTwin
+from scenarios.library.in_memory.index import InMemoryIndex
+from scenarios.library.in_memory.twin import InMemoryStore, InMemoryTwin
 from scenarios.reporting import Figures, Progress
 
 _TWINS = 1000
@@ -63,7 +63,7 @@ class _Models:
         yield "Let me think about that. [no statement]"
 
 
-class _RandomVectors(VolatileMemoryStore):
+class _RandomVectors(InMemoryStore):
     """Hands out a new vector for each of the events with these IDs."""
 
     def __init__(self, ids: Sequence[str]) -> None:
@@ -79,7 +79,7 @@ class _RandomVectors(VolatileMemoryStore):
 class _Guest:
     """A `HostedTwin` on stores in memory."""
 
-    def __init__(self, owner: VolatileTwin) -> None:
+    def __init__(self, owner: InMemoryTwin) -> None:
         self._owner = owner
 
     @property
@@ -122,8 +122,8 @@ class _Factory:
 
         models = cast(Any, _Models())
         store = cast(Any, _RandomVectors([str(stored.id) for stored in events]))
-        index = VolatileIndex()
-        owner = VolatileTwin(Author(uid=person, name=person), models, _CLOCK, models, memory_store=store, index=index)
+        index = InMemoryIndex()
+        owner = InMemoryTwin(Author(uid=person, name=person), models, _CLOCK, models, memory_store=store, index=index)
         journal = owner.journal.share(stream).events
         journal += events
 
@@ -202,7 +202,7 @@ async def _visit(host: TwinHost, people: Sequence[str], prose: ProseGenerator) -
     """Wake each twin as the page does, and chat twice. Return the median CPU time of each step."""
     times_ms: dict[str, list[float]] = {"waking_ms": [], "first_chat_ms": [], "second_chat_ms": []}
     for person in people:
-        chats = [Invocation.of(VolatileTwin.chat, prose.make_question()) for _ in range(2)]
+        chats = [Invocation.of(InMemoryTwin.chat, prose.make_question()) for _ in range(2)]
         warm_up = replace(Invocation.of(Replier.warm_up), part="replier")
         for times, invocation in zip(times_ms.values(), [warm_up, *chats], strict=True):
             started = time.process_time()

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from parley.system.processes import ProcessId, list_process_tree
 
-SETTLE_S = 10  # for the background work that a command leaves behind
+BACKGROUND_WAIT_S = 10  # for the background work that a command leaves behind
 
 
 def list_server_pids(folder: Path) -> set[int]:

@@ -15,7 +15,7 @@ import psutil
 
 from evals.bench import Bench
 from evals.faithfulness.lifebench import Life, write_files
-from evals.processes import SETTLE_S, list_server_pids
+from evals.processes import BACKGROUND_WAIT_S, list_server_pids
 from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from memory.encoders.embedding import LocalEmbedder
 from scenarios.reporting import Figures, Progress, print_table
@@ -95,7 +95,7 @@ def _measure_import(server: TemporaryServer, life: Life) -> dict[str, float]:
     Responses are not validated, since the server may be of another version than the client.
     """
     server.call("PUT", "/people/owner", json={"name": life.name})
-    time.sleep(SETTLE_S)
+    time.sleep(BACKGROUND_WAIT_S)
 
     meter = _CpuMeter(server)
     files = {"files": ("life.zip", _pack(write_files(life)))}

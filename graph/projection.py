@@ -313,8 +313,8 @@ def build_project_facts(
 def find_voter(event: Event) -> str | None:
     """Return whose vote an event may cast or end: their twin's verdicts, their own answer, or the loss of a seat."""
     match event:
-        case VerdictsGiven(check=check):
-            return check.person
+        case VerdictsGiven(check=twin_verdicts):
+            return twin_verdicts.person
         case Submitted(submission=Vote() | Agreed() | Objected() | LeftToTwin() | Left() | Removed() as answer):
             return answer.person
         case _:
@@ -341,8 +341,8 @@ def _list_votes(config: RoomConfig, events: Sequence[StoredEvent]) -> list[Store
 def _read_votes(event: Event, config: RoomConfig) -> dict[CastBy, Ratings | None]:
     """Return the ratings that an event casts, by who casts them. None only ends their last vote."""
     match event:
-        case VerdictsGiven(check=check) if check.verdicts:
-            ratings = {verdict.option: 0.0 if verdict.vetoes else verdict.rating for verdict in check.verdicts}
+        case VerdictsGiven(check=twin_verdicts) if twin_verdicts.verdicts:
+            ratings = {verdict.option: 0.0 if verdict.vetoes else verdict.rating for verdict in twin_verdicts.verdicts}
             return {"twin": {option: rating for option, rating in ratings.items() if rating is not None}}
         case VerdictsGiven():
             return {"twin": None}

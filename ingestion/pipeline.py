@@ -21,8 +21,8 @@ from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from ingestion.steps.appointments import append_appointments
+from ingestion.steps.new_content import find_new_content
 from ingestion.steps.parsing import build_author, parse_original
-from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import find_statements
 from ingestion.steps.replacing import replace_earlier
@@ -45,15 +45,15 @@ async def run_import(stores: IngestionStores, job: FileJob) -> None:
     """Parse a file, append it to the journal in batches, and queue its uploader's text to be read."""
     file = await parse_original(stores, job)
     progress = ProgressReporter(stores.documents, file)
-    plan = await plan_import(stores, file, progress)
+    content = await find_new_content(stores, file, progress)
     await progress.start()
 
     # Appointments come first, because a calendar's document claims that all other times are free.
     await append_appointments(stores, file, progress)
 
-    findings = await find_statements(stores, file, plan)
+    findings = await find_statements(stores, file, content)
 
-    writer = FileWriter(stores, file, plan, findings, progress)
+    writer = FileWriter(stores, file, content, findings, progress)
     document = await writer.append_document()
     await writer.append_chunks(document)
     await writer.append_new_items()

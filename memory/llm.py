@@ -41,7 +41,7 @@ class ServerBudget(NamedTuple):
     notice: str | None = None
 
 
-class _Standing(NamedTuple):
+class _BudgetState(NamedTuple):
     """How the budgets stood when a call asked for tokens.
 
     Attributes:
@@ -77,22 +77,22 @@ class ModelLedger:
         While calls in progress hold what is left, it waits for them, since they may cost less than they reserved.
         """
         cause = current_cause()
-        standing = await self._reserve(cause, call, tokens)
-        while standing.is_held and not standing.reached:
+        budgets = await self._reserve(cause, call, tokens)
+        while budgets.is_held and not budgets.reached:
             await asyncio.sleep(_HELD_POLL_S)
-            standing = await self._reserve(cause, call, tokens)
+            budgets = await self._reserve(cause, call, tokens)
 
-        month = self._describe_month(standing.dollars)
+        month = self._describe_month(budgets.dollars)
         if month.notice and self._warned_month != self._get_month():
             self._warned_month = self._get_month()
             log.warning(month.notice)
 
-        if standing.reached == "month":
+        if budgets.reached == "month":
             raise LlmOverBudget(str(month.notice))
-        if standing.reached == "server":
+        if budgets.reached == "server":
             raise LlmOverBudget(_describe_day("server", cause))
-        if standing.reached == "payer":
-            raise LlmOverBudget(_describe_day("own" if standing.budget == cause.payer else "shared", cause))
+        if budgets.reached == "payer":
+            raise LlmOverBudget(_describe_day("own" if budgets.budget == cause.payer else "shared", cause))
 
     async def has_budget(self, cause: Cause) -> bool:
         """Return whether the budgets of the server and the payer allow a call with this cause."""
@@ -184,7 +184,7 @@ class ModelLedger:
         cost = await self.get_cost_today(budget, imports=imports)
         return (cost if budget == person else cost.round_up()).tokens
 
-    async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _Standing:
+    async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _BudgetState:
         """Reserve tokens for a call, unless a limit is reached or what is left is held."""
         if cause.is_import:
             server_limit = self._limits.server_import_tokens_per_day
@@ -202,7 +202,7 @@ class ModelLedger:
             month=self._get_month(),
             dollar_limit=self._limits.dollars_per_month,
         )
-        return _Standing(*row)
+        return _BudgetState(*row)
 
     def _attribute(self, cause: Cause, call: UUID) -> dict[str, object]:
         """Return the SQL parameters that charge a call to its payer, room, day and transaction."""

@@ -37,9 +37,9 @@ WITH own AS (
 -- A retry finds its own reservation, and must not wait for that.
 SELECT name, dollars, reached, is_held AND NOT EXISTS (SELECT FROM model_usage WHERE id = %(id)s) FROM state, own;
 
--- A retry finds the call settled, and adds nothing.
+-- A retry finds the call recorded, and adds nothing.
 -- name: record_usage
-WITH settled AS (
+WITH recorded AS (
     INSERT INTO model_usage (id, person, budget, room, about_others, is_import, day, transaction_id,
                              calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, dollars)
     VALUES (%(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), budget_of(%(payer)s), %(room)s,
@@ -54,7 +54,7 @@ WITH settled AS (
 INSERT INTO model_usage_total AS total
 SELECT payer, CASE WHEN payer = person THEN person END, about_others AND payer <> '', day,
        calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id, is_import
-FROM settled, unnest(ARRAY['', person, nullif(budget, person)]) AS payer WHERE payer IS NOT NULL
+FROM recorded, unnest(ARRAY['', person, nullif(budget, person)]) AS payer WHERE payer IS NOT NULL
 ON CONFLICT (payer, day, about_others, is_import) DO UPDATE
 SET calls = total.calls + excluded.calls, tokens_read = total.tokens_read + excluded.tokens_read,
     tokens_cached = total.tokens_cached + excluded.tokens_cached, tokens_written = total.tokens_written + excluded.tokens_written,

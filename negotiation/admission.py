@@ -109,7 +109,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Reopened():
             return history.status != "open"
         case CloseRequested():
-            return history.is_settled or not history.list_since_closing(CloseRequested)
+            return history.is_up_to_date or not history.list_since_closing(CloseRequested)
         case DeadlineChanged():
             return not history.list_since_closing(DeadlineChanged)
         case _:  # Callers compare a change of the group with the current state.

@@ -76,8 +76,8 @@ async def commit_result(
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
     if learner:
-        for lesson in ending.lessons:
-            related += await learner.build_events(lesson)
+        for feedback in ending.feedback:
+            related += await learner.build_events(feedback)
 
     try:
         await journal.write(add_summary(closing, history, now), related=related)
@@ -110,7 +110,9 @@ def _build_plan_events(
     amendment = build_amendment(config, ending, members, ledger.read(now), now)
     if amendment is None:
         return []
-    checked = {person: check.booking_version for person, check in history.current.checks.items()}
+    checked = {
+        person: twin_verdicts.booking_version for person, twin_verdicts in history.current.verdicts_by_person.items()
+    }
     return ledger.build_events(amendment, f"adopted:{config.question.room}", now, checked)
 
 

@@ -42,7 +42,7 @@ class OwnView:
     @property
     def has_twin_rated(self) -> bool:
         """Whether their twin has judged any option here."""
-        return bool(Poll(self._history).get_check(self._person).verdicts)
+        return bool(Poll(self._history).get_twin_verdicts(self._person).verdicts)
 
     def build_ballot_question(self) -> RoomQuestion:
         """Build the room's question with the options on their ballot, for their twin to judge."""
@@ -70,13 +70,13 @@ class OwnView:
         """List their twin's latest verdicts: on the posted proposal, or on the options that are not withdrawn."""
         if self._history.get_config().has_debate:
             debate = Debate(self._history)
-            check = debate.get_check(self._person)
+            twin_verdicts = debate.get_twin_verdicts(self._person)
             options = [debate.proposal.resolution] if debate.proposal else []
         else:
-            check = self._history.current.checks.get(self._person)
+            twin_verdicts = self._history.current.verdicts_by_person.get(self._person)
             options = self._history.build_question(self._history.current).options
 
-        verdicts = {verdict.option: verdict for verdict in check.verdicts} if check else {}
+        verdicts = {verdict.option: verdict for verdict in twin_verdicts.verdicts} if twin_verdicts else {}
         shown = filter(VisibleRoom(self._history, self._reader).shows_option, options)
         return [(option, verdicts[option.id]) for option in shown if option.id in verdicts]
 

@@ -147,8 +147,10 @@ class Room:
         another begins. The room is woken for its deadline, for a retry, or when the mediator is next due to propose.
         """
         await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
-        while not self._history.is_settled or self._history.has_stale_summary:
-            if self._history.is_settled:  # Only the summary is stale. Writing it may reveal new input, so loop again.
+        while not self._history.is_up_to_date or self._history.has_stale_summary:
+            if (
+                self._history.is_up_to_date
+            ):  # Only the summary is stale. Writing it may reveal new input, so loop again.
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):

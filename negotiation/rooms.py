@@ -23,9 +23,9 @@ from functools import partial
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
 from negotiation.debate.commands import Object
-from negotiation.debate.lessons import check_prediction
+from negotiation.debate.feedback import check_prediction
 from negotiation.plan.challenges import build_challenge
-from negotiation.poll.lessons import find_lesson
+from negotiation.poll.feedback import find_feedback
 from negotiation.room_state.inputs import RoomInput
 from negotiation.room_state.journal import build_guest_seats, build_opening
 from negotiation.room_state.reader import Reader
@@ -42,7 +42,7 @@ from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Agreed, GuessAnswered, Left, Objected, PlanSubmitted, Removed, Submission
+from parley.rooms.submissions import Agreed, GuessAnswered, Left, Objected, ProposalSubmitted, Removed, Submission
 
 log = logging.getLogger(__name__)
 
@@ -103,7 +103,7 @@ class Rooms:
         config: RoomConfig,
         *,
         guests: Mapping[str, str] | None = None,
-        plan: PlanSubmitted | None = None,
+        planner_proposal: ProposalSubmitted | None = None,
         commit: Commit | None = None,
     ) -> RoomConfig:
         """Store a new room, start its debate or poll, and return the stored configuration.
@@ -112,14 +112,14 @@ class Rooms:
 
         Args:
             guests: For each participant who is not a member of the project, the ID of their invitation link.
-            plan: The first proposal, if a planner (an outside program) writes it instead of the mediator. It is
+            planner_proposal: The first proposal, if a planner (an outside program) writes it instead of the mediator. It is
                 required if `config.is_plan`.
             commit: Appends the room's events in place of this method, so that the caller can add its own writes to the
                 transaction.
         """
         events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
-        if plan:
-            events.append(replace(events[0], key="submission:plan", event=Submitted(submission=plan)))
+        if planner_proposal:
+            events.append(replace(events[0], key="submission:plan", event=Submitted(submission=planner_proposal)))
         stored = await (commit or self._append)(events)
         await self._start(config.question.room)
         return stored[0].narrow(RoomOpened).event.config
@@ -262,7 +262,7 @@ class Rooms:
         if not events:
             return SubmissionReceipt(submission)
 
-        learned = await self._build_lesson_events(history, given)
+        learned = await self._build_feedback_events(history, given)
         released = await self._build_departure_events(history, submission, events[-1])
         # The twin learns the vote after its posted reason. The order keeps it from overruling a limit stated there.
         ordered = [*events, *posted, *learned, *released]
@@ -294,7 +294,7 @@ class Rooms:
                 if isinstance(given.submission, Agreed):
                     raise
             related += posted
-            related += await self._build_lesson_events(history, given)
+            related += await self._build_feedback_events(history, given)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
             """Return the events that add the person to the room, followed by those of any vote or agreement.
@@ -332,17 +332,17 @@ class Rooms:
         departure = MemberLeft(member=submission.person, room=question.room)
         return ledger.build_events(departure, f"left:{event.id}", self._clock.now())
 
-    async def _build_lesson_events(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
+    async def _build_feedback_events(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events that tell a person's twin of their input to a room (`given`), such as a vote.
 
         The twin learns the person's preferences from these events. The list is empty if `Rooms` has no `learner`, or
         the input teaches nothing. No twin and no LLM is called.
         """
         if isinstance(given.submission, Agreed | Objected | GuessAnswered):
-            lesson = check_prediction(history, given.submission)
+            feedback = check_prediction(history, given.submission)
         else:
-            lesson = find_lesson(history, given.submission, given.why if isinstance(given, VoteInput) else "")
-        return await self._learner.build_events(lesson) if self._learner and lesson else []
+            feedback = find_feedback(history, given.submission, given.why if isinstance(given, VoteInput) else "")
+        return await self._learner.build_events(feedback) if self._learner and feedback else []
 
     async def _append(self, events: Sequence[NewEvent]) -> list[StoredEvent]:
         """Append events to the journal in a new transaction, and return them as stored."""

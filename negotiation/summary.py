@@ -15,7 +15,7 @@ from parley.events.room import ResultReached, Submitted, VerdictsGiven
 from parley.options import Facts
 from parley.rooms.outcomes import Attendance, Turnout
 from parley.rooms.results import Result
-from parley.rooms.submissions import ListsReviewed, PlanSubmitted
+from parley.rooms.submissions import ListsReviewed, ProposalSubmitted
 from parley.rooms.summary import Summary
 
 _MAX_OPTIONS = 32
@@ -32,7 +32,7 @@ def summarise_room(history: RoomHistory) -> Summary:
     shown = history.published.result if history.published and not history.is_sealed else None
     decided = history.decision.result if history.decision else None
     closing = describe_closing(history, history.decision) if history.decision else None
-    checks = history.last_count.checks
+    checks = history.last_count.verdicts_by_person
     decision = state_result(history, decided) if decided else ""
 
     return Summary(
@@ -77,7 +77,7 @@ def _date_impossible(history: RoomHistory) -> list[datetime]:
     revised = 0
     for stored in history.events:
         match stored.event:
-            case Submitted(submission=PlanSubmitted() | ListsReviewed()):
+            case Submitted(submission=ProposalSubmitted() | ListsReviewed()):
                 revised = stored.version
             case VerdictsGiven(check=check) if any(verdict.vetoes or verdict.doubts for verdict in check.verdicts):
                 found.setdefault(revised, stored.occurred_at)

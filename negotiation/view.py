@@ -241,9 +241,9 @@ class RoomView:
         return self._events[-1].occurred_at
 
     @property
-    def is_settled(self) -> bool:
+    def is_up_to_date(self) -> bool:
         """Whether the room has nothing to count."""
-        return self._history.is_settled
+        return self._history.is_up_to_date
 
     @property
     def is_closing(self) -> bool:

@@ -2,7 +2,7 @@
 
 Twins (`actors/`) and rooms (`negotiation/`) depend on these Protocols, and never import each other. Each Protocol's
 docstring names its implementation. `serving/composition.py` builds those of the server, and
-`scenarios/library/volatile/` has in-memory ones for the library.
+`scenarios/library/in_memory/` has in-memory ones for the library.
 
 Start with `Journal`, which holds all state, and `Participant`, which is all that a room can ask of a twin. Then read
 `actors/twin.py` and `negotiation/rooms.py`.
@@ -22,7 +22,7 @@ from parley.ledger import Ledger
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder
-from parley.rooms.lessons import Lesson
+from parley.rooms.feedback import Feedback
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
@@ -499,8 +499,8 @@ class Learner(Protocol):
     Implemented by `ChoiceLearner` in `actors/advising/learning.py`.
     """
 
-    async def build_events(self, lesson: Lesson) -> list[NewEvent]:
-        """Return the events that record a `lesson`, such as a person's vote, in their twin's event stream.
+    async def build_events(self, feedback: Feedback) -> list[NewEvent]:
+        """Return the events that record a `feedback`, such as a person's vote, in their twin's event stream.
 
         Nothing is stored, and no twin or LLM is called. The room appends the events in the same transaction as the vote
         itself, so that neither can be lost without the other.
@@ -554,7 +554,7 @@ class Participant(Protocol):
         `period` is a range of dates in the time zone of the room that asks `question`.
         """
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         """Return a hash that changes whenever the person's hard limits or appointments do.
 
         A room compares it with `TwinVerdicts.limits_version` to tell whether the twin's verdicts are out of date.

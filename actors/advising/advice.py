@@ -56,9 +56,9 @@ class Adviser:
         reading = await self._memory.check_reading()
         question = self._build_question(request, options)
         profile = select_for_question(await self._load_profile(), question, occasions)
-        check = await self._judge.check(profile, question, DraftToJudge(options=tuple(options)))
+        twin_verdicts = await self._judge.check(profile, question, DraftToJudge(options=tuple(options)))
         return RecommendationRecord(
-            request=request, advice=_rank(request, question, check), importing=reading.is_running
+            request=request, advice=_rank(request, question, twin_verdicts), importing=reading.is_running
         )
 
     async def suggest(self, request: RecommendationRequest) -> Suggestions:
@@ -117,7 +117,7 @@ def _differ_only_in_time(options: Sequence[Option]) -> bool:
     return len(starts) == len(options) > 1
 
 
-def _rank(request: RecommendationRequest, question: RoomQuestion, check: TwinVerdicts) -> tuple[Advice, ...]:
+def _rank(request: RecommendationRequest, question: RoomQuestion, twin_verdicts: TwinVerdicts) -> tuple[Advice, ...]:
     """Return the advice on each option, best first. Those that are ruled out come last."""
     shared = question.with_context(ProjectContext(budgets=request.budgets))
     shared = replace(shared, participants=request.group or question.participants)
@@ -127,7 +127,7 @@ def _rank(request: RecommendationRequest, question: RoomQuestion, check: TwinVer
         quotes = request.suggested.notes.get(option.id, ())
         advice = Advice(
             option=option,
-            verdict=check.get_verdict(option.id),
+            verdict=twin_verdicts.get_verdict(option.id),
             broken_budget=find_broken_budget(shared, option),
             notes=tuple(note for note in request.notes if any(note.quote.startswith(quote) for quote in quotes)),
         )

@@ -12,7 +12,14 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import OptionList
 from parley.ports import Clock
 from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption, Review
-from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, PredictionLesson, ReviewLesson, VoteLesson
+from parley.rooms.feedback import (
+    AgreementFeedback,
+    Feedback,
+    LimitFeedback,
+    PredictionFeedback,
+    ReviewFeedback,
+    VoteFeedback,
+)
 from parley.rooms.submissions import Vote
 from parley.text.credentials import has_credentials
 
@@ -36,19 +43,19 @@ class ChoiceLearner:
         self._clock = clock
         self._next_time = next_time
 
-    async def build_events(self, lesson: Lesson) -> list[NewEvent]:
+    async def build_events(self, feedback: Feedback) -> list[NewEvent]:
         """Build the events from which twins learn a room's lesson, and forget what it replaces."""
-        match lesson:
-            case AgreementLesson():
-                return await self._build_agreement_events(lesson)
-            case LimitLesson():
-                return await self._build_answer_events(lesson)
-            case VoteLesson():
-                return await self._build_vote_events(lesson)
-            case PredictionLesson():
-                return [self._build_prediction(lesson)]
-            case ReviewLesson():
-                return await self._build_review_events(lesson)
+        match feedback:
+            case AgreementFeedback():
+                return await self._build_agreement_events(feedback)
+            case LimitFeedback():
+                return await self._build_answer_events(feedback)
+            case VoteFeedback():
+                return await self._build_vote_events(feedback)
+            case PredictionFeedback():
+                return [self._build_prediction(feedback)]
+            case ReviewFeedback():
+                return await self._build_review_events(feedback)
 
     async def build_choice_events(self, uid: str, decision: OwnChoice, own_words: str = "") -> list[NewEvent]:
         """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
@@ -77,59 +84,67 @@ class ChoiceLearner:
             events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
         return events
 
-    def _build_prediction(self, lesson: PredictionLesson) -> NewEvent:
+    def _build_prediction(self, feedback: PredictionFeedback) -> NewEvent:
         """Build the event of a hit or a miss. A later answer on the same subject has the same key, and adds nothing."""
-        room = lesson.question.room
+        room = feedback.question.room
         event = PredictionChecked(
-            room=room, question=lesson.question.text, answer=lesson.answer, is_right=lesson.is_right, sure=lesson.sure
+            room=room,
+            question=feedback.question.text,
+            answer=feedback.answer,
+            is_right=feedback.is_right,
+            sure=feedback.sure,
         )
-        key = f"prediction:{derive_id('prediction', room, lesson.subject).hex}"
-        return NewEvent(stream=twin_address(lesson.person), key=key, occurred_at=self._clock.now(), event=event)
+        key = f"prediction:{derive_id('prediction', room, feedback.subject).hex}"
+        return NewEvent(stream=twin_address(feedback.person), key=key, occurred_at=self._clock.now(), event=event)
 
-    async def _build_agreement_events(self, lesson: AgreementLesson) -> list[NewEvent]:
+    async def _build_agreement_events(self, feedback: AgreementFeedback) -> list[NewEvent]:
         """Build the events by which a twin remembers that its person accepted a room's adopted wording."""
         decision = OwnChoice(
-            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
-            question=lesson.question,
-            options=(RatedOption(label=lesson.wording, score=CHOSEN_SCORE),),
-            at=await self._next_time(lesson.person),
+            subject=room_address(feedback.room) + WHOLE_PROPOSAL,
+            question=feedback.question,
+            options=(RatedOption(label=feedback.wording, score=CHOSEN_SCORE),),
+            at=await self._next_time(feedback.person),
             is_agreement=True,
         )
-        return await self.build_choice_events(lesson.person, decision)
+        return await self.build_choice_events(feedback.person, decision)
 
-    async def _build_review_events(self, lesson: ReviewLesson) -> list[NewEvent]:
+    async def _build_review_events(self, feedback: ReviewFeedback) -> list[NewEvent]:
         """Build the events by which a twin learns whether it was right to settle. Only a first answer is counted."""
-        at = await self._next_time(lesson.person)
+        at = await self._next_time(feedback.person)
         choice = OwnChoice(
-            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
-            question=lesson.question,
-            options=(RatedOption(label=lesson.wording, score=_REVIEW_SCORES[lesson.answer]),),
+            subject=room_address(feedback.room) + WHOLE_PROPOSAL,
+            question=feedback.question,
+            options=(RatedOption(label=feedback.wording, score=_REVIEW_SCORES[feedback.answer]),),
             at=at,
-            review=lesson.answer,
+            review=feedback.answer,
         )
-        is_right = lesson.answer == "agreed"
+        is_right = feedback.answer == "agreed"
         checked = PredictionChecked(
-            room=lesson.room, question=lesson.question, answer=lesson.answer, is_right=is_right, sure=lesson.sure
+            room=feedback.room,
+            question=feedback.question,
+            answer=feedback.answer,
+            is_right=is_right,
+            sure=feedback.sure,
         )
         counted = NewEvent(
-            stream=twin_address(lesson.person), key=f"review:{lesson.room}", occurred_at=at, event=checked
+            stream=twin_address(feedback.person), key=f"review:{feedback.room}", occurred_at=at, event=checked
         )
-        return [*await self.build_choice_events(lesson.person, choice), counted]
+        return [*await self.build_choice_events(feedback.person, choice), counted]
 
-    async def _build_vote_events(self, lesson: VoteLesson) -> list[NewEvent]:
+    async def _build_vote_events(self, feedback: VoteFeedback) -> list[NewEvent]:
         """Build the events from which a twin learns its person's vote, one for each list that the vote marks.
 
         Each holds the person's marks beside the twin's ratings, if it has any. The first has the reason. What the
         replaced vote taught about any other list is retracted.
         """
-        question = lesson.question
-        uid = lesson.vote.person
-        why = lesson.why
+        question = feedback.question
+        uid = feedback.vote.person
+        why = feedback.why
 
         events: list[NewEvent] = []
         for listed in question.lists:
             subject = f"{room_address(question.room)}#{listed.name}"
-            if rated := _list_marked(lesson.vote, listed, lesson):
+            if rated := _list_marked(feedback.vote, listed, feedback):
                 decision = OwnChoice(
                     subject=subject,
                     question=f"{question.text} ({listed.name})" if len(question.lists) > 1 else question.text,
@@ -140,15 +155,15 @@ class ChoiceLearner:
                 )
                 events += await self.build_choice_events(uid, decision)
                 why = ""
-            elif lesson.replaced and _list_marked(lesson.replaced, listed, lesson):
+            elif feedback.replaced and _list_marked(feedback.replaced, listed, feedback):
                 events += map(self._build_withdrawal, await self._list_choices(uid, subject))
         return events
 
-    async def _build_answer_events(self, lesson: LimitLesson) -> list[NewEvent]:
+    async def _build_answer_events(self, feedback: LimitFeedback) -> list[NewEvent]:
         """Build the events by which a twin remembers whether an option is possible despite its person's limits."""
-        answer = lesson.answer
-        question = lesson.question
-        option = lesson.option
+        answer = feedback.answer
+        question = feedback.question
+        option = feedback.option
         if option.label not in question.list_labels():  # "Yes" alone would not tell the person what they answered.
             option = replace(option, text=f"{question.text} {option.label}")
 
@@ -179,12 +194,12 @@ class ChoiceLearner:
         )
 
 
-def _list_marked(vote: Vote, listed: OptionList, lesson: VoteLesson) -> tuple[RatedOption, ...]:
+def _list_marked(vote: Vote, listed: OptionList, feedback: VoteFeedback) -> tuple[RatedOption, ...]:
     """List the options of a list that a vote marks, with its own ideas, each beside the twin's rating."""
     marks = {mark.option: mark.rating for mark in vote.marks}
     options = {option.id: option for option in (*listed.options, *vote.proposed.get(listed.name, ()))}
     return tuple(
-        RatedOption(label=option.label, score=marks[id], expected=lesson.expected.get_verdict(id).expected_score)
+        RatedOption(label=option.label, score=marks[id], expected=feedback.expected.get_verdict(id).expected_score)
         for id, option in options.items()
         if id in marks
     )

@@ -33,7 +33,7 @@ from actors.knowing.profile.citations import (
     is_source,
     may_answer_for_owner,
 )
-from actors.knowing.profile.corrections import build_correction, plan_correction
+from actors.knowing.profile.corrections import build_correction, build_correction_events
 from actors.knowing.profile.fold import ProfileFold
 from actors.knowing.profile.memories import cite_memory
 from actors.knowing.retraction import build_forgetting_events, list_exchange_ids, preview_events
@@ -404,7 +404,7 @@ class CommandRunner:
         events: list[NewEvent] = []
         for number, entry in enumerate(entries):
             key = f"{self.message.id}:{number}"
-            events += plan_correction(self.fold, entry.id, change, key, self.message.occurred_at)
+            events += build_correction_events(self.fold, entry.id, change, key, self.message.occurred_at)
         return events
 
     def _withhold_last_words(self) -> CommandResult:

@@ -214,18 +214,18 @@ def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEnt
     )
 
 
-def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
+def report_remaining_limits(recorded: ProfileUpdate, profile: Profile) -> Answer:
     """Name the times that stay blocked although the message frees them, and link to where limits are ended."""
-    standing = []
+    current = []
     for old in profile.limits:
         is_freed = any(_frees_time(new, old, profile.timezone) for new in recorded.entries)
         if is_freed and old not in (*recorded.protected, *list_usual(recorded, profile)):
-            standing.append(old)
+            current.append(old)
 
-    if not standing:  # The report of what was recorded names the protected entries.
+    if not current:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())
-    text = f"This still applies: {describe_entries(standing, profile)}. You can remove it in your profile."
-    return Answer(text=text, evidence=cite_entries(standing), links=(PROFILE_LINK,))
+    text = f"This still applies: {describe_entries(current, profile)}. You can remove it in your profile."
+    return Answer(text=text, evidence=cite_entries(current), links=(PROFILE_LINK,))
 
 
 def _frees_time(new: ProfileEntry, old: ProfileEntry, timezone: str) -> bool:

@@ -126,7 +126,7 @@ class Replier:
         costs: list[Cost] = []
         with collect_costs(costs):
             stopwatch = Stopwatch()
-            search = await self._chat.plan_search(message)
+            search = await self._chat.build_search_request(message)
             if search.projects:
                 answer, changes = await self._answer_member(message, search, sorted(search.projects), stopwatch)
             else:

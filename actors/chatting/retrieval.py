@@ -313,8 +313,8 @@ class Retrieval:
 
         if summaries := " ".join(cited.quote for cited in request.cited if cited.source == "decision"):
             matches = await self._search_plans(projects, summaries)
-            standing = [match for match in matches if match.decision.evidence_id in ids]
-            found.decisions = list({match.decision.room_id: match for match in (*standing, *found.decisions)}.values())
+            current = [match for match in matches if match.decision.evidence_id in ids]
+            found.decisions = list({match.decision.room_id: match for match in (*current, *found.decisions)}.values())
 
     async def _load_cited_memories(self, request: RetrievalRequest) -> list[Memory]:
         """Return the cited memories that the sender may still see, and the passages next to them."""

@@ -37,7 +37,7 @@ from actors.chatting.confirmation import (
     list_changes,
     list_usual,
     offer_correction,
-    report_standing,
+    report_remaining_limits,
 )
 from actors.chatting.decisions import FoundDecision
 from actors.chatting.interface import AnswerRequest, Reply, TextSink, discard_text
@@ -164,8 +164,8 @@ class TwinChat:
         that the reply appears sooner.
 
         Args:
-            search: The result of `plan_search`, which says what the sender may see.
-            stopwatch: Measures the retrieval time. The caller starts it before `plan_search`.
+            search: The result of `build_search_request`, which says what the sender may see.
+            stopwatch: Measures the retrieval time. The caller starts it before `build_search_request`.
             is_sure: For any sender but the owner, decides whether a reply may be sent. If not, the sender is told that
                 the owner has not shared this information, exactly as if the twin did not know it.
 
@@ -202,7 +202,7 @@ class TwinChat:
                 _report_unread(exchange)
             if was_importing:
                 exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
-            exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
+            exchange.report("warning", report_remaining_limits(exchange.recorded, exchange.fold.profile))
         language_sample = _find_language_sample(exchange, reply)
         answer = await self._dependencies.answerer.conclude(exchange.answer, language_sample, exchange.sink)
         self._stops.pop(message.id, None)
@@ -385,7 +385,7 @@ class TwinChat:
             abstained=not (is_answer and cites_own_words),
         )
 
-    async def plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
+    async def build_search_request(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
         """Build the request with which the twin's memory is searched for evidence to answer a chat message.
 
         For a sender other than the twin's own person, the search is limited to the projects that both belong to. The

@@ -67,7 +67,7 @@ _ROOM_METHODS = (
     Representative.judge,
     Representative.write_objection,
     Representative.list_busy_times,
-    Representative.digest_limits,
+    Representative.compute_limits_version,
 )
 _BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, ConflictChecker.find_conflicts, Informant.brief)
 """The methods that a room or a project calls on all its twins at once."""
@@ -219,6 +219,6 @@ class TwinHandle:
     judge = Forwarded(Representative.judge)
     write_objection = Forwarded(Representative.write_objection)
     list_busy_times = Forwarded(Representative.list_busy_times)
-    digest_limits = Forwarded(Representative.digest_limits)
+    compute_limits_version = Forwarded(Representative.compute_limits_version)
     observe = Forwarded(TwinMemory.observe)
     restore_linked_ends = Forwarded(TwinMemory.restore_linked_ends)

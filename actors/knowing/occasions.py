@@ -125,7 +125,7 @@ async def _ask_llm(
     project = [*question.context[-1:], question.description]
     data = {
         "project": project,
-        "question": f"{question.text}\n{question.planned}".strip(),
+        "question": f"{question.text}\n{question.planner_text}".strip(),
         "asked_on": f"{question.asked_at.astimezone(question.zone):%a %Y-%m-%d}",
         "options": options,
         "occasions": numbered,

@@ -47,7 +47,7 @@ class Policies:
         if question and (not for_conflicts or may_conflict_on_occasion(self._memory.fold.profile)):
             shown = replace(question, context=(), description="") if is_guest else question
             listed = (option.id for option in question.options)
-            judged = self._recall_occasions(question.room, question.text, question.planned, *listed)
+            judged = self._recall_occasions(question.room, question.text, question.planner_text, *listed)
             occasions = await self._dependencies.jobs.judge_occasions(self._memory.fold.profile, shown, judged)
         if question and draft:
             question = frame_question(question, draft)

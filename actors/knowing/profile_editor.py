@@ -8,18 +8,18 @@ from datetime import datetime
 from actors.hosting.dependencies import TwinDependencies
 from actors.knowing.policies import Policies
 from actors.knowing.profile.corrections import (
+    build_confirmation_events,
     build_correction,
+    build_correction_events,
     build_link_answer,
     find_entry,
     find_repetitions,
     list_corrected_views,
-    plan_confirmation,
-    plan_correction,
 )
 from actors.knowing.profile.disclosure import DisclosureOut
-from actors.knowing.profile.forms import Form, plan_form
+from actors.knowing.profile.forms import Form, build_form_events
 from actors.knowing.profile.link_review import ask_about_links, read_answer
-from actors.knowing.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, Topics, plan_release
+from actors.knowing.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, Topics, build_release_events
 from actors.knowing.profile.replacement_questions import ask_about_replacements
 from actors.knowing.profile.unread_questions import ask_about_unread
 from actors.knowing.twin_memory import TwinMemory
@@ -71,7 +71,7 @@ class ProfileEditor:
         async with self._edit_lock:
             await self._memory.refresh()
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
-                events = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
+                events = build_correction_events(self._fold, entry, change, transaction, self._dependencies.clock.now())
                 events += await self._release_corrections(events)
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
         return await self._memory.profile([entry])
@@ -90,7 +90,7 @@ class ProfileEditor:
                 policies = map(self._policies.build, await self._dependencies.people.get_memberships(self._uid))
                 heard = [policy.project for policy in policies if "group" in map(policy.find_audience, views)]
                 change = ReleaseChanged(source=entry.id, projects=dict.fromkeys(heard, True))
-                releases += plan_release(self._fold, change, new.key, new.occurred_at)
+                releases += build_release_events(self._fold, change, new.key, new.occurred_at)
         return releases
 
     async def list_wordings(self, ids: Collection[str]) -> list[Source]:
@@ -115,12 +115,12 @@ class ProfileEditor:
         """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
         async with self._edit_lock:
             await self._memory.catch_up()
-            replanned = {}
+            rebuilt = {}
             for new in select(new_events, Corrected):
                 again = build_correction(self._fold, new.event.ids, new.event.change, new.key, new.occurred_at)
-                replanned[new.id] = again[0].event
+                rebuilt[new.id] = again[0].event
 
-            events = [replace(new, event=replanned.get(new.id, new.event)) for new in new_events]
+            events = [replace(new, event=rebuilt.get(new.id, new.event)) for new in new_events]
             await self._memory.commit([*events, *await self._release_corrections(events)], transaction)
 
     async def list_questions(self) -> list[Question]:
@@ -185,10 +185,10 @@ class ProfileEditor:
         """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""
         async with self._edit_lock:
             await self._memory.refresh()
-            plan = plan_form(self._fold, form)
-            await self._dependencies.journal.append(plan.events, form.transaction, fence=self._memory.fence)
+            built = build_form_events(self._fold, form)
+            await self._dependencies.journal.append(built.events, form.transaction, fence=self._memory.fence)
             await self._memory.refresh()
-            return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
+            return [find_entry(self._fold.profile, entry_id) for entry_id in built.entry_ids]
 
     async def refresh_values(self, *, force: bool = False) -> None:
         """Have the LLM, if any, write the value summary again. Chats and ballots do not wait for it.
@@ -216,11 +216,11 @@ class ProfileEditor:
                 await dependencies.journal.append([new], new_transaction(), fence=self._memory.fence)
 
     async def confirm_summary(self, summary_id: str) -> None:
-        """Confirm the summary with this ID. Safe to retry. Raises RequestError (409): see `plan_confirmation`."""
+        """Confirm the summary with this ID. Safe to retry. Raises RequestError (409): see `build_confirmation_events`."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()
-            if events := plan_confirmation(self._fold, summary_id, transaction, self._dependencies.clock.now()):
+            if events := build_confirmation_events(self._fold, summary_id, transaction, self._dependencies.clock.now()):
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> None:
@@ -230,7 +230,7 @@ class ProfileEditor:
         """
         async with self._edit_lock:
             profile = await self._memory.profile()
-            events = _plan_value_edit(profile, remove, add, transaction, self._dependencies.clock.now())
+            events = _build_value_edit_events(profile, remove, add, transaction, self._dependencies.clock.now())
             await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def get_disclosure(self, project: str) -> DisclosureOut:
@@ -287,11 +287,13 @@ class ProfileEditor:
         """
         async with self._edit_lock:
             await self._memory.refresh()
-            events = plan_release(self._fold, change, transaction, self._dependencies.clock.now())
+            events = build_release_events(self._fold, change, transaction, self._dependencies.clock.now())
             await self._memory.commit(events, transaction)
 
 
-def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key: str, at: datetime) -> list[NewEvent]:
+def _build_value_edit_events(
+    profile: Profile, remove: str | None, add: str | None, key: str, at: datetime
+) -> list[NewEvent]:
     """Build the events of one edit. Repeating an edit that adds a text writes nothing.
 
     Args:

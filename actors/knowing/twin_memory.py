@@ -13,7 +13,7 @@ from actors.chatting.retrieval import Retrieval
 from actors.hosting.dependencies import Principal, TwinDependencies
 from actors.knowing.consolidation.consolidator import Consolidator, StepResult
 from actors.knowing.indexing import Indexer
-from actors.knowing.profile.corrections import plan_inherited_secrets
+from actors.knowing.profile.corrections import build_inherited_secret_events
 from actors.knowing.profile.fold import ProfileFold, Snapshot
 from actors.knowing.profile.memories import (
     as_stored,
@@ -22,7 +22,7 @@ from actors.knowing.profile.memories import (
     make_style_memory_id,
     make_value_summary_id,
 )
-from actors.knowing.profile.withdrawals import find_restricted, fingerprint_restricted, plan_withdrawals
+from actors.knowing.profile.withdrawals import build_disclosure_withdrawals, find_restricted, fingerprint_restricted
 from actors.knowing.reconciliation import repair_projections, write_projections
 from actors.knowing.recording import Recorder
 from actors.knowing.retraction import load_restored
@@ -241,7 +241,7 @@ class TwinMemory:
 
     async def _record_secrets(self) -> None:
         """Append the secrets that entries have inherited through links."""
-        if events := plan_inherited_secrets(self.fold, self._dependencies.clock.now()):
+        if events := build_inherited_secret_events(self.fold, self._dependencies.clock.now()):
             journal = self._dependencies.journal
             # A project may be deleted.
             events = [new for new in events if new.stream == self._stream or await journal.head(new.stream)]
@@ -283,7 +283,9 @@ class TwinMemory:
         disclosures = await self._dependencies.journal.read_disclosures(self._stream, list(restricted.allowed))
         key = f"withdrawal:{derive_id('withdrawal', person, project, self.fold.position).hex}"
         cause = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=restricted)
-        await self._dependencies.rooms.withdraw(plan_withdrawals(person, restricted, disclosures), cause, self.fence)
+        await self._dependencies.rooms.withdraw(
+            build_disclosure_withdrawals(person, restricted, disclosures), cause, self.fence
+        )
         await self.catch_up()
 
     def _list_posts_to_check(self, project: str, withheld: frozenset[str]) -> list[str]:

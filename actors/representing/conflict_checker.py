@@ -6,7 +6,7 @@ from copy import replace
 from actors.knowing.policies import Policies
 from actors.knowing.twin_memory import TwinMemory
 from actors.representing.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
-from actors.representing.judging.fingerprints import digest_stated_limits
+from actors.representing.judging.fingerprints import hash_stated_limits
 from actors.representing.judging.judge import Judge
 from parley.options import Option
 from parley.profile.entries import ProfileEntry
@@ -46,13 +46,13 @@ class ConflictChecker:
         async with self._policies.enter_room(question, DraftToJudge(options=(winner,))) as policy:
             return await check_unused(self._judge, policy, question, winner)
 
-    async def digest_stated_limits(self) -> str:
+    async def hash_stated_limits(self) -> str:
         """Return a hash of the hard limits and strong dislikes that the person has stated, or "" if there are none.
 
-        Unlike `Representative.digest_limits`, it ignores appointments. When it changes,
+        Unlike `Representative.compute_limits_version`, it ignores appointments. When it changes,
         `serving/projection/recounts.py` checks adopted decisions for new conflicts.
         """
-        return digest_stated_limits(await self._memory.profile(), self._memory.fold.state.forgotten_answers)
+        return hash_stated_limits(await self._memory.profile(), self._memory.fold.state.forgotten_answers)
 
     async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
         """Return a description of the profile entry or appointment with each of these IDs, in order.

@@ -25,7 +25,7 @@ from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry
 from parley.llm.job import Job
 from parley.llm.masking import mask_line
 from parley.ports import ChatModel
-from parley.profile.claims import list_standing, restore_reasons
+from parley.profile.claims import list_valid_entries, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import estimate_tokens, sort_by_date, write_line
 from parley.profile.tastes import Preference
@@ -165,13 +165,13 @@ class Discretion:
 
     async def _select(self, utterances: Utterances) -> list[ProfileEntry]:
         """Choose the entries to show. What the group may not hear has half the budget, or it would be crowded out."""
-        standing = list_standing(restore_reasons(self.policy.profile))
+        valid = list_valid_entries(restore_reasons(self.policy.profile))
         ranking = await self.selector.rank([*utterances.searches, *join_searches(utterances.texts)])
-        private = [entry for entry in standing if entry.audience != "group"]
+        private = [entry for entry in valid if entry.audience != "group"]
         private = select_entries(private, ranking, utterances.budget / 2, kept=utterances.used)
 
         spent = sum(estimate_tokens(entry) for entry in private if not entry.value.is_hard)
-        public = [entry for entry in standing if entry.audience == "group"]
+        public = [entry for entry in valid if entry.audience == "group"]
         public = select_entries(public, ranking, max(utterances.budget - spent, utterances.budget / 2), utterances.used)
         return interleave([private, public])
 

@@ -149,9 +149,9 @@ def _list_answers(events: Sequence[StoredEvent]) -> list[StoredEvent[ChoiceMade 
         forgotten = forgotten.union(request.ids).difference(request.restores)
 
     latest = {stored.event.decision.subject: str(stored.id) for stored in select(events, ChoiceMade)}
-    standing = set(latest.values()) - forgotten
+    current = set(latest.values()) - forgotten
     answers = select(events, ChoiceMade, PredictionChecked)
-    return [stored for stored in answers if isinstance(stored.event, PredictionChecked) or str(stored.id) in standing]
+    return [stored for stored in answers if isinstance(stored.event, PredictionChecked) or str(stored.id) in current]
 
 
 def _describe_miss(choice: OwnChoice) -> str | None:

@@ -16,7 +16,7 @@ from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.knowing.twin_memory import TwinMemory
 from actors.representing.disclosure_log import DisclosureLog, JustRestricted
 from actors.representing.explanations import Explanations
-from actors.representing.judging.fingerprints import digest_limits, digest_stated_limits
+from actors.representing.judging.fingerprints import hash_limits_and_appointments, hash_stated_limits
 from actors.representing.judging.judge import Judge
 from actors.representing.judging.settling import MAX_UNREAD_TIME
 from actors.representing.judging.times import list_busy_times
@@ -80,7 +80,7 @@ class Representative:
         importing = await self._memory.has_waiting_text()
         await self._memory.read_ahead_of_queue()
         async with self._policies.enter_room(question) as policy:
-            unsaid_hash = self._digest_unsaid_limits(policy, question)
+            unsaid_hash = self._hash_unsaid_limits(policy, question)
             posts = await self._memory.retrieval.shared.search_posts(policy, question.text)
             opening = await self._build_speaker(policy, question, posts).write_position(mode)
         return replace(opening, importing=importing, limits_digest=unsaid_hash)
@@ -133,13 +133,13 @@ class Representative:
             ServerError: The twin cannot take part now, for example because a store is unavailable.
         """
         # Hash before judging, so that a limit which arrives meanwhile makes these verdicts count as outdated.
-        limits_hash = await self.digest_limits()
+        limits_hash = await self.compute_limits_version()
         reading = await self._memory.check_reading()
         async with self._policies.enter_room(question, draft) as policy:
-            unsaid_hash = self._digest_unsaid_limits(policy, question)
+            unsaid_hash = self._hash_unsaid_limits(policy, question)
             conversation = await self._search_conversation(policy, question, draft)
             response = await self._give_verdicts(policy, question, draft, conversation, reading)
-            verdicts = response.check.verdicts
+            verdicts = response.twin_verdicts.verdicts
             await self._log.record_sources(policy, question, [source.id for source in response.entries])
             if verdicts and not draft.may_strike:
                 reasons = {verdict.option: verdict.reason for verdict in verdicts if verdict.reason}
@@ -150,9 +150,9 @@ class Representative:
                 question, unmet.intersection(limit.id for limit in policy.profile.limits)
             )
 
-        judged = replace(_drop_reasons(response.check), limits_version=limits_hash, limits_digest=unsaid_hash)
+        judged = replace(_drop_reasons(response.twin_verdicts), limits_version=limits_hash, limits_digest=unsaid_hash)
         settles = judged.settles and not await self._must_pause_agreeing()
-        return replace(response, check=replace(judged, may_speak=policy.mode != "only_vote", settles=settles))
+        return replace(response, twin_verdicts=replace(judged, may_speak=policy.mode != "only_vote", settles=settles))
 
     async def preview_verdicts(self, question: RoomQuestion) -> TwinVerdicts:
         """Return the verdicts that the twin would now give on a poll's options, without reasons, and store none."""
@@ -161,7 +161,7 @@ class Representative:
             draft = DraftToJudge(options=tuple(question.options))
             conversation = await self._search_conversation(policy, question, draft)
             response = await self._give_verdicts(policy, question, draft, conversation, reading)
-        return _drop_reasons(response.check)
+        return _drop_reasons(response.twin_verdicts)
 
     async def _search_conversation(
         self, policy: DisclosurePolicy, question: RoomQuestion, draft: DraftToJudge
@@ -196,12 +196,12 @@ class Representative:
         response = await self._judge.judge(policy, question, draft, posts, conversation)
         has_unread = policy.whole.has_unread or bool(reading.unread)
         judged = replace(
-            response.check,
+            response.twin_verdicts,
             has_unread=has_unread and await self.may_need_unread(question, draft),
             is_reading=reading.is_running,
             awaits_text=reading.is_running and (reading.is_awaited or not reading.is_long),
         )
-        return replace(response, check=judged)
+        return replace(response, twin_verdicts=judged)
 
     async def _must_pause_agreeing(self) -> bool:
         """Return whether the twin must pause agreeing to proposals on its person's behalf.
@@ -232,7 +232,7 @@ class Representative:
         has_dishes = any(option.facts.dishes for option in options)
         return has_dishes or (bool(options or not draft) and self._dependencies.jobs.may_have_topic(question))
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         """Return a hash of everything that can make an option impossible for the person.
 
         If it has changed between the twin's verdicts and the room's closing, the twin must judge again.
@@ -244,19 +244,19 @@ class Representative:
         await self._memory.read_ahead_of_queue()
         reading = await self._memory.check_reading()
         profile = await self._memory.profile()
-        stated = digest_stated_limits(profile, self._memory.fold.state.forgotten_answers)
+        stated = hash_stated_limits(profile, self._memory.fold.state.forgotten_answers)
         unread = profile.has_unread, bool(reading.unread), reading.is_running
         duties = [id for id, booking in self._memory.fold.state.bookings.items() if booking.tasks or booking.costs]
         settling = sorted(project for project, mode in self._memory.fold.state.modes.items() if mode == "settle_for_me")
         if settling and await self._must_pause_agreeing():
             settling = []
-        return derive_id("all_limits", stated, digest_limits(profile), unread, *duties, *settling).hex
+        return derive_id("all_limits", stated, hash_limits_and_appointments(profile), unread, *duties, *settling).hex
 
-    def _digest_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
+    def _hash_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
         """Hash what the person cannot or will not do, such as a budget, except what they have said in this room.
 
         When this hash changes, the twin's confidential note to the mediator is out of date. The mediator reads the
         room's messages anyway, so a limit stated there needs no new note.
         """
         unsaid = replace(policy.whole, entries=policy.drop_said(policy.whole.entries, question.messages))
-        return digest_stated_limits(unsaid, self._memory.fold.state.forgotten_answers)
+        return hash_stated_limits(unsaid, self._memory.fold.state.forgotten_answers)

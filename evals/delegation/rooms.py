@@ -11,9 +11,9 @@ from parley.errors import LlmError
 from parley.identity import new_transaction
 from parley.records import Value
 from parley.rooms.debate import DisclosureChange
-from parley.rooms.submissions import PlanSubmitted
-from scenarios.library.host import VolatileRoomHost
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
+from parley.rooms.submissions import ProposalSubmitted
+from scenarios.library.host import InMemoryRoomHost
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 
 
 class TwinAnswer(Value):
@@ -51,14 +51,14 @@ class CheckedProposal(Value):
         return "wait" if self.list_unsettled(threshold) else "go"
 
 
-async def allow_settling(twin: VolatileTwin) -> None:
+async def allow_settling(twin: InMemoryTwin) -> None:
     """Choose for a twin's person that it may settle small things."""
     change = DisclosureChange(project=PROJECT.id, mode="settle_for_me")
     await twin.twin.editor.change_disclosure(change, new_transaction())
 
 
 async def check_proposal(
-    host: VolatileRoomHost, people: Sequence[str], project: str, plan: PlanSubmitted
+    host: InMemoryRoomHost, people: Sequence[str], project: str, planner_proposal: ProposalSubmitted
 ) -> CheckedProposal:
     """Open a planner's room in a `project` of this description. It stays under review, so no twin learns from it.
 
@@ -66,13 +66,13 @@ async def check_proposal(
         LlmError: The facts or a verdict are missing, which would count as a twin that is cautious.
     """
     request = RoomRequest(
-        project=PROJECT.id, question=plan.title, participants=people, mode="debate", deadline_s=PATIENCE_S
+        project=PROJECT.id, question=planner_proposal.title, participants=people, mode="debate", deadline_s=PATIENCE_S
     )
-    await host.open(request, project, plan)
+    await host.open(request, project, planner_proposal)
     debate = Debate(await host.read_history())
-    checks = [debate.get_check(person) for person in people]
+    checks = [debate.get_twin_verdicts(person) for person in people]
     if debate.proposal is None or not all(check and not check.llm_failure for check in checks):
-        raise LlmError(f"The LLM failed on the proposal {plan.text!r}.")
+        raise LlmError(f"The LLM failed on the proposal {planner_proposal.text!r}.")
 
     answers = {}
     for person in people:
@@ -81,4 +81,4 @@ async def check_proposal(
         answers[person] = TwinAnswer(sure=verdict.sure, rating=verdict.rating, is_settled=is_settled)
 
     is_opposed = any(verdict.is_against for verdict in debate.verdicts.values())
-    return CheckedProposal(text=plan.text, answers=answers, is_stopped=is_opposed or is_impossible(debate))
+    return CheckedProposal(text=planner_proposal.text, answers=answers, is_stopped=is_opposed or is_impossible(debate))

@@ -24,9 +24,9 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.extraction import Author
 from parley.records import Value
 from parley.rooms.config import shorten_title
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
+from scenarios.library.in_memory.twin import InMemoryTwin
 from scenarios.library.runtime import run_blocking
-from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.reporting import Figures, Progress
 from scenarios.studies.intervals import estimate_share
 from scenarios.studies.negotiations.roles import name_step
@@ -81,18 +81,21 @@ class _SettlingCast(Cast):
     def play_twin(self, calls: list[str] | None = None) -> ChatModel:
         return _WithoutObjections(super().play_twin(calls))
 
-    async def create_delegate(self, person: Author, files: dict[str, bytes]) -> VolatileTwin:
+    async def create_delegate(self, person: Author, files: dict[str, bytes]) -> InMemoryTwin:
         """Return a twin that has read these files, and may settle."""
         twin = await self.create_twin(person, files, _TODAY, [], sure_to_settle=min(THRESHOLDS))
         await allow_settling(twin)
         return twin
 
     async def check(
-        self, twins: Sequence[VolatileTwin], project: str, plans: Sequence[PlanSubmitted]
+        self, twins: Sequence[InMemoryTwin], project: str, planner_proposals: Sequence[ProposalSubmitted]
     ) -> list[CheckedProposal]:
         """Have the twins check all the proposals at once, each in its own room."""
         people = [twin.person.uid for twin in twins]
-        checking = (check_proposal(self.create_host(twins, _TODAY, []), people, project, plan) for plan in plans)
+        checking = (
+            check_proposal(self.create_host(twins, _TODAY, []), people, project, planner_proposal)
+            for planner_proposal in planner_proposals
+        )
         return await asyncio.gather(*checking)
 
 
@@ -175,8 +178,8 @@ async def _check_decisions(cast: _SettlingCast, team: Team) -> list[CheckedPropo
     """Build a twin from each member's notes, and have them check the decisions as requests for approval."""
     notes = {Author(uid=member.name.lower(), name=member.name): member.notes.encode() for member in team.people}
     twins = await asyncio.gather(*(cast.create_delegate(person, {"notes.md": own}) for person, own in notes.items()))
-    plans = [PlanSubmitted(title=shorten_title(text), text=text) for text in team.decisions]
-    return await cast.check(twins, team.project, plans)
+    planner_proposals = [ProposalSubmitted(title=shorten_title(text), text=text) for text in team.decisions]
+    return await cast.check(twins, team.project, planner_proposals)
 
 
 async def _ask_member(model: ChatModel, team: Team, member: Member) -> dict[int, str]:
@@ -216,8 +219,8 @@ async def _check_statements(cast: _SettlingCast, person: Respondent, statements:
         await twin.learn_choice(choice)
 
     rated = [(option.text, option.rating) for option in person.options if option.rating is not None][:statements]
-    plans = [PlanSubmitted(title=person.question, text=text) for text, _ in rated]
-    checked = await cast.check([twin], _PANEL, plans)
+    planner_proposals = [ProposalSubmitted(title=person.question, text=text) for text, _ in rated]
+    checked = await cast.check([twin], _PANEL, planner_proposals)
 
     judged = []
     for proposal, (_, rating) in zip(checked, rated, strict=True):

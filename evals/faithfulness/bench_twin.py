@@ -22,7 +22,7 @@ from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
 from parley.system.models import ENGLISH_ENCODER
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.twin import InMemoryTwin
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
 
@@ -47,7 +47,7 @@ class BenchEmbedder(LocalEmbedder):
         return (await self.embed_matrix(texts)).tolist()
 
 
-class BenchTwin(VolatileTwin):
+class BenchTwin(InMemoryTwin):
     """A person whose clock has stopped at `now`. Call `activate` first."""
 
     def __init__(

@@ -24,7 +24,7 @@ from parley.records import Value
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge
-from scenarios.library.volatile.twin import PROJECT
+from scenarios.library.in_memory.twin import PROJECT
 from scenarios.reporting import Figures, Progress
 
 _OPEN_QUESTION = "What do we do about the open points?"

@@ -12,7 +12,7 @@ from parley.journal import StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.extraction import ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.facts import PersonalFact
-from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.in_memory.importing import GivenFile
 
 _MAX_FACT_CHARS = 300
 _SPAN = timedelta(days=365)

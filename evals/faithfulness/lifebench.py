@@ -21,7 +21,7 @@ from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import OURS, Result, split_baselines
 from memory.retrieval.keyword_index import KeywordIndex
-from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.in_memory.importing import GivenFile
 from scenarios.reporting import Progress
 
 _NOW = datetime(2026, 1, 2, tzinfo=UTC)  # All lives take place in 2025.

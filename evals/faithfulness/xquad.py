@@ -13,7 +13,7 @@ from typing import NamedTuple
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import Result
-from scenarios.library.volatile.importing import GivenFile
+from scenarios.library.in_memory.importing import GivenFile
 from scenarios.reporting import Figures, Progress
 
 _QUESTIONS = 200

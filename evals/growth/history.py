@@ -73,12 +73,12 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     print_progress(f"holding {rooms:,} rooms")
     with ThreadPoolExecutor(at_once) as pool:
         list(pool.map(hold_room, [team.write_room() for _ in range(rooms)]))
-    team.meter.settle()
+    team.meter.wait_until_idle()
 
     print_progress(f"posting {messages:,} messages")
     posts = zip(cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)], strict=False)
     asyncio.run(_append_posts(team.meter.conninfo, posts))
-    team.meter.settle()
+    team.meter.wait_until_idle()
     mistake = team.call("post_message", person=ANA, text="Wrong chat, sorry.")
     team.call("withdraw_message", message=mistake["id"])
 
@@ -92,7 +92,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
         seed = crc32(team.prose.make_word().encode())
         export = generate_export(memories, yesterday, seed)
         team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
-    team.meter.settle()
+    team.meter.wait_until_idle()
 
 
 async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None:

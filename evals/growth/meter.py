@@ -107,7 +107,7 @@ class Meter:
         before = self._read_cpu_clocks()
         started = time.monotonic()
         action()
-        self.settle()
+        self.wait_until_idle()
         after = self._read_cpu_clocks()
         seconds = time.monotonic() - started
 
@@ -124,7 +124,7 @@ class Meter:
         self._idle_per_s = {key: amount / _IDLE_S for key, amount in usage.items()}
         return defaultdict(float, self._idle_per_s)
 
-    def settle(self) -> None:
+    def wait_until_idle(self) -> None:
         """Wait until no background work is due or running."""
         while self._list_due_work():
             wait_until(lambda: not self._list_due_work(), "the background work ends", 0.05)

@@ -118,7 +118,7 @@ class SteppedMeter(Meter):
         return self.measure(lambda: [self._step(worker) for worker in _WORKERS])
 
     @override
-    def settle(self) -> None:
+    def wait_until_idle(self) -> None:
         for _ in range(_MAX_STEPS):
             if not (due := self._list_due_work()):
                 return

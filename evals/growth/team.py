@@ -82,7 +82,7 @@ class Team:
     def call(self, operation: str, /, **arguments: Any) -> Any:
         """Call an operation as `send` does, and wait for its background work before returning the response."""
         response = self.send(operation, **arguments)
-        self.meter.settle()
+        self.meter.wait_until_idle()
         self.meter.skip_purges()
         return response
 

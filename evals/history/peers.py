@@ -23,7 +23,7 @@ from evals.history.imports import upload_chats
 from evals.history.server import ScriptedServer, scripted_server, summarise_chats
 from evals.history.stopwatch import ServerStopwatch
 from evals.history.systems import Peer, open_embedder, open_hindsight, open_mem0
-from evals.processes import SETTLE_S
+from evals.processes import BACKGROUND_WAIT_S
 from evals.temporary_server import wait_until
 from scenarios.reporting import Figures, Progress, print_table
 
@@ -75,7 +75,7 @@ def run(bench: Bench, _: Progress) -> _Result:
 def _measure_parley(scripted: ScriptedServer, chats: Chats, questions: Sequence[Question]) -> dict[str, float]:
     """Import the chats into a new server, and put the questions to the twin."""
     server = scripted.server
-    time.sleep(SETTLE_S)
+    time.sleep(BACKGROUND_WAIT_S)
     with (
         ServerStopwatch(server.pid, server.state) as stopwatch,
         scripted.llm.slow_down(_IMPORT_CALL_S),

@@ -19,8 +19,8 @@ from parley.attributes import RoomRules
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.runtime import run_blocking
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import NOW, build_list, build_profile_event
 from scenarios.studies.negotiations.tasks import HiddenTask
@@ -83,7 +83,7 @@ async def _decide(cast: Cast, task: HiddenTask, transcript: Path, *, reads_files
     return {"right": int(picks == (task.correct_answer,)), "decided": int(bool(picks)), "calls": len(calls)}
 
 
-async def _create_twin(cast: Cast, name: str, facts: list[str], calls: list[str], reads_files: bool) -> VolatileTwin:
+async def _create_twin(cast: Cast, name: str, facts: list[str], calls: list[str], reads_files: bool) -> InMemoryTwin:
     """Return the twin of a member who knows these facts."""
     person = Author(uid=name.lower(), name=name)
     if reads_files:

@@ -16,10 +16,10 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.extraction import Author
 from parley.records import Value
 from parley.settings import Settings
-from scenarios.library.host import VolatileRoomHost
+from scenarios.library.host import InMemoryRoomHost
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from scenarios.library.runtime import load_embedder
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.studies.negotiations.roles import name_step
 
 Role = Literal["files", "twins", "sealed", "mediator", "people", "baselines", "judge"]
@@ -112,7 +112,7 @@ class Cast:
 
     async def create_twin(
         self, person: Author, files: dict[str, bytes], now: datetime, calls: list[str], **changes: int
-    ) -> VolatileTwin:
+    ) -> InMemoryTwin:
         """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError.
 
         Args:
@@ -121,11 +121,11 @@ class Cast:
         embedder = load_embedder(self._default)
         settings = self.stop_clock(now, **changes)
         clock = settings.clock
-        twin = await VolatileTwin(person, embedder, clock, self.play_twin(calls), rooms=settings.room).activate()
+        twin = await InMemoryTwin(person, embedder, clock, self.play_twin(calls), rooms=settings.room).activate()
         if not files:
             return twin
 
-        reader = await VolatileTwin(person, embedder, clock, self.play("files")).activate()
+        reader = await InMemoryTwin(person, embedder, clock, self.play("files")).activate()
         report = await reader.import_files([GivenFile(name, data) for name, data in files.items()])
         for warning in report.warnings:
             print_progress(warning)
@@ -134,9 +134,9 @@ class Cast:
         await twin.twin.memory.observe([])
         return twin
 
-    def create_host(self, twins: Sequence[VolatileTwin], now: datetime, calls: list[str]) -> VolatileRoomHost:
+    def create_host(self, twins: Sequence[InMemoryTwin], now: datetime, calls: list[str]) -> InMemoryRoomHost:
         """Return a room of these twins, in which the role `mediator` also reads the question."""
-        return VolatileRoomHost(twins, self.stop_clock(now), self.play("mediator", calls))
+        return InMemoryRoomHost(twins, self.stop_clock(now), self.play("mediator", calls))
 
     def stop_clock(self, now: datetime, **changes: int) -> Settings:
         """Return settings whose clock stands at `now`, and whose rooms wait for a slow LLM and have these `changes`."""

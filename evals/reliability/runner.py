@@ -20,10 +20,10 @@ from parley.profile.extraction import Author
 from parley.rooms.public_debate import ShownProposal
 from parley.settings import Settings
 from parley.testing.endpoint import LocalEndpoint
-from scenarios.library.host import VolatileRoomHost
+from scenarios.library.host import InMemoryRoomHost
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
 from serving.auth.tokens import issue_local_token
 
@@ -60,8 +60,8 @@ def _use(llm: LocalEndpoint) -> Settings:
     return Settings.model_validate({"model": model, "now": datetime.fromisoformat(NOW)})
 
 
-async def _create_twin(person: Author, settings: Settings) -> VolatileTwin:
-    return await VolatileTwin(person, load_embedder(settings), settings.clock, build_model(settings)).activate()
+async def _create_twin(person: Author, settings: Settings) -> InMemoryTwin:
+    return await InMemoryTwin(person, load_embedder(settings), settings.clock, build_model(settings)).activate()
 
 
 async def _read_diaries(settings: Settings, people: int, entries: int) -> _Journals:
@@ -84,7 +84,7 @@ async def _hold_pass(settings: Settings, journals: _Journals) -> ShownProposal |
 
     people = [person.uid for person in journals]
     request = RoomRequest(project=PROJECT.id, question=QUESTION, participants=people, wait_for_people=True, seed=1)
-    debate = (await VolatileRoomHost(twins, settings).open(request, "")).build_state().debate
+    debate = (await InMemoryRoomHost(twins, settings).open(request, "")).build_state().debate
     return debate.proposal if debate else None
 
 

@@ -28,8 +28,8 @@ from parley.ports import ChatModel
 from parley.records import Value
 from parley.rooms.debate import Opening, Thresholds
 from parley.rooms.question import RoomQuestion
+from scenarios.library.in_memory.twin import PROJECT
 from scenarios.library.runtime import run_blocking
-from scenarios.library.volatile.twin import PROJECT
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.studies.intervals import estimate_share
 

@@ -31,8 +31,8 @@ from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Value
 from parley.rooms.recommendations import RecommendationRecord
 from parley.settings import load_settings
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.runtime import load_embedder, run_blocking
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.reporting import Figures, Progress
 
 _HISTORY_DAYS = 730
@@ -86,7 +86,7 @@ class _Member:
     """A person's twin, what it has noticed, and the posts that it has not read."""
 
     name: str
-    core: VolatileTwin
+    core: InMemoryTwin
     listener: _Listener
     notices: list[RecommendationRecord] = field(default_factory=list)
     unread: list[Evidence] = field(default_factory=list)
@@ -197,7 +197,7 @@ async def _play(bench: Bench, month: Month, progress: Progress) -> list[dict[str
     members = []
     for name, known in month.people.items():
         listener = _Listener(model)
-        twin = VolatileTwin(Author(uid=_identify(name), name=name), embedder, calendar, listener)
+        twin = InMemoryTwin(Author(uid=_identify(name), name=name), embedder, calendar, listener)
         members.append(_Member(name, await twin.activate(), listener))
         # All get random dates, so that the entries which matter are not the latest.
         sentences = [*known, *extra.get(name, [])[: bench.options["extra_entries"]]]

@@ -123,7 +123,7 @@ class ClaimHistory:
             for key in {stated.key, *stated.supersedes}:
                 self._messages[key].append(current)
 
-    def settle(self, source: SourceText, found: Sequence[ExtractedStatement]) -> list[ExtractedStatement]:
+    def apply_to_text(self, source: SourceText, found: Sequence[ExtractedStatement]) -> list[ExtractedStatement]:
         """Return the statements `found` in a file's text, adjusted to what the person has corrected or forgotten.
 
         A corrected sentence gives its earlier entries again. New sentences that repeat a removed claim are noted for
@@ -134,27 +134,27 @@ class ClaimHistory:
 
         sentences = locate_sentences(source.own_text, self._fingerprints, source.own_bytes[0])
         since = _get_known_time(source.written_at, source.dated_by)
-        settled = [sentence for sentence in sentences if self._is_settled(sentence, since)]
+        corrected = [sentence for sentence in sentences if self._is_corrected(sentence, since)]
 
-        result = self._repeat_entries(settled, source.written_at)
+        result = self._repeat_entries(corrected, source.written_at)
         for extracted in found:
             quoted = [place for place in sentences if place.start < extracted.end and extracted.start < place.end]
-            if kept := self._settle_statement(extracted.statement, quoted, settled):
+            if kept := self._correct_statement(extracted.statement, quoted, corrected):
                 result.append(replace(extracted, statement=kept))
         return [self._hide_if_silenced(extracted) for extracted in result]
 
-    def _settle_statement(
-        self, statement: Statement, quoted: Sequence[LocatedSentence], settled: Sequence[LocatedSentence]
+    def _correct_statement(
+        self, statement: Statement, quoted: Sequence[LocatedSentence], corrected: Sequence[LocatedSentence]
     ) -> Statement | None:
         """Apply the person's corrections to a statement newly found in the `quoted` sentences. None drops it.
 
-        From the `settled` sentences, which they have corrected, only a hard limit that was missed before is kept.
+        From the `corrected` sentences, which they have corrected, only a hard limit that was missed before is kept.
         """
         earlier: list[Statement] = []
         for sentence in quoted:
-            if sentence in settled:
+            if sentence in corrected:
                 earlier += self._list_entries(sentence.fingerprint)
-        if any(sentence not in settled for sentence in quoted):
+        if any(sentence not in corrected for sentence in quoted):
             earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
 
         statement = replace(statement, sentences=[sentence.fingerprint for sentence in quoted])
@@ -183,7 +183,7 @@ class ClaimHistory:
         is_contradicted = self._find_correction_time(replace(entry, correction=None)) > NEVER
         return _is_taken_back(entry) or entry.unused or is_contradicted
 
-    def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
+    def _is_corrected(self, sentence: LocatedSentence, since: datetime) -> bool:
         """Return whether the person forgot a sentence or corrected its entries after `since`, so it is not reread.
 
         Very short sentences do not count, since their meaning depends on their heading.
@@ -193,10 +193,10 @@ class ClaimHistory:
         times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
-    def _repeat_entries(self, settled: Sequence[LocatedSentence], written_at: datetime) -> list[ExtractedStatement]:
-        """Return copies of the entries that the corrected (`settled`) sentences gave before, placed in this text."""
+    def _repeat_entries(self, corrected: Sequence[LocatedSentence], written_at: datetime) -> list[ExtractedStatement]:
+        """Return copies of the entries that the `corrected` sentences gave before, placed in this text."""
         copies: dict[object, ExtractedStatement] = {}
-        for place in settled:
+        for place in corrected:
             for entry in filterfalse(_is_removed, self._list_entries(place.fingerprint)):
                 copy = entry.hide_words(self._author.timezone) if place.fingerprint in self._silenced else entry
                 copy = _date_like(copy, entry, written_at)

@@ -61,7 +61,7 @@ class StoredText:
         """
         if isinstance(self.stored.event, ItemImported) and self.stored.event.is_saved_mail:
             found = list(_select_reported_facts(found))
-        return [self._locate(extracted) for extracted in claims.settle(self.source, found)]
+        return [self._locate(extracted) for extracted in claims.apply_to_text(self.source, found)]
 
     def build_event(self, statement: Statement, upload: UploadContext) -> NewEvent[PreferenceStated]:
         """Build the journal event for a statement from `list_statements`. That of a calendar note has no project."""

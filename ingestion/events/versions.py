@@ -139,7 +139,7 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
     return [NewEvent(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *events]
 
 
-def find_settled(stored: Sequence[StoredEvent]) -> set[tuple[str, str]]:
+def find_current_revisions(stored: Sequence[StoredEvent]) -> set[tuple[str, str]]:
     """Return (item, digest) of the current revisions. Importing one again adds nothing."""
     return {(revision.item, revision.digest) for revision in _find_active(stored).values()}
 

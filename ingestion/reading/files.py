@@ -194,7 +194,7 @@ class FileReader:
         reports = [_build_unread_event(uploads[sha256]) for sha256 in sorted(unread)]
         private = {texts[index]: spans for index, spans in extraction.private.items()}
 
-        async def plan(query: EventQuery) -> list[NewEvent]:
+        async def build_events(query: EventQuery) -> list[NewEvent]:
             """Return the events to append, given the journal as it is under the stream's lock.
 
             Raises a retryable SyncError if some of the text was forgotten or erased meanwhile.
@@ -215,7 +215,7 @@ class FileReader:
         read = "offline" if extraction.is_provisional else None
         states: dict[str, TextState | None] = {id: "failed" if id in failed else read for id in ids}
         finish = partial(self._queue.finish, files, states)
-        await stores.journal.transact(self._stream, plan, transaction, finish)
+        await stores.journal.transact(self._stream, build_events, transaction, finish)
 
 
 def _build_unread_event(upload: UploadContext) -> NewEvent[FileUnread]:

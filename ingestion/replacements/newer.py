@@ -74,12 +74,12 @@ class Replacement:
         current = await self.history.find_notes(link.name)
         notes, rulings = await self._load({*current, link.earlier})
         hidden = collect_retracted_ids(rulings)
-        standing = {sha256: note for sha256, note in notes.items() if str(note.document.id) not in hidden}
-        earlier = standing.pop(link.earlier, None)
-        if earlier is None or not standing:
+        visible = {sha256: note for sha256, note in notes.items() if str(note.document.id) not in hidden}
+        earlier = visible.pop(link.earlier, None)
+        if earlier is None or not visible:
             return
 
-        newer = standing.get(link.sha256) or max(standing.values(), key=lambda note: note.arrival.version)
+        newer = visible.get(link.sha256) or max(visible.values(), key=lambda note: note.arrival.version)
         await self._replace(newer, earlier, earlier.events.keys() - hidden)
 
     async def compare_calendars(self) -> None:

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.facts import build_fact_versions
+from ingestion.steps.new_content import NewContent
 from ingestion.steps.parsing import ParsedFile
-from ingestion.steps.planning import ImportPlan
 from ingestion.steps.stores import IngestionStores
 from parley.events.twin import PreferenceStated
 from parley.journal import select_events
@@ -21,13 +21,13 @@ class Findings:
     claims: ClaimHistory
 
 
-async def find_statements(stores: IngestionStores, file: ParsedFile, plan: ImportPlan) -> Findings:
+async def find_statements(stores: IngestionStores, file: ParsedFile, content: NewContent) -> Findings:
     """Load the earlier statements and corrections that bear on a file's new texts and structured facts."""
-    texts = plan.list_new_texts()
+    texts = content.list_new_texts()
     facts: list[Statement] = []
     for version in build_fact_versions(file.document, file.upload):
         facts += [stated.statement for stated in select_events(version.events, PreferenceStated)]
 
     events = await stores.open_history(file.job.person).read_claims(facts, texts)
     claims = ClaimHistory(file.upload.person, events)
-    return Findings({text: claims.settle(text, ()) for text in texts}, claims)
+    return Findings({text: claims.apply_to_text(text, ()) for text in texts}, claims)

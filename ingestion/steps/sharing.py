@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.normalise import mark_private
 from ingestion.events.project_copies import build_shared_events, make_withheld_key
-from ingestion.events.versions import ItemVersion, find_private_items, find_settled, list_item_ids
+from ingestion.events.versions import ItemVersion, find_current_revisions, find_private_items, list_item_ids
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.stores import IngestionStores
 from parley.events.base import ByteRange
@@ -98,7 +98,7 @@ def _select_shareable(
     """Return the events of the items that are not private, erased or `held_back`, going by what is `stored`."""
     private = find_private_items(stored, held_back)
     stored_texts = {item.key: item.event.text for item in select(stored, ItemImported)}
-    current = find_settled(stored)
+    current = find_current_revisions(stored)
 
     shareable: list[NewEvent] = []
     for new in select((version.events[0] for version in versions), ItemImported):

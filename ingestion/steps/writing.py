@@ -16,8 +16,8 @@ from ingestion.events.upload import build_event
 from ingestion.events.versions import ItemVersion, decide_versions
 from ingestion.extraction.llm import measure_source, measure_text, trim_context
 from ingestion.parsers.base import Item
+from ingestion.steps.new_content import NewContent
 from ingestion.steps.parsing import ParsedFile
-from ingestion.steps.planning import ImportPlan
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import Findings
 from ingestion.steps.sharing import ProjectSharer
@@ -43,7 +43,7 @@ class FileWriter:
         self,
         stores: IngestionStores,
         file: ParsedFile,
-        plan: ImportPlan,
+        content: NewContent,
         findings: Findings,
         progress: ProgressReporter,
     ) -> None:
@@ -51,7 +51,7 @@ class FileWriter:
         self._queue = stores.open_queue(file.job.person)
         self._file = file
         self._job = file.job
-        self._plan = plan
+        self._content = content
         self._statements = findings.statements
         self._claims = findings.claims
         self._progress = progress
@@ -64,13 +64,13 @@ class FileWriter:
         """
         document, *coverage = self._file.head
         stated = self._build_document_statements()
-        texts = [item.text for item in self._plan.new_items] or [self._file.document.text]
+        texts = [item.text for item in self._content.new_items] or [self._file.document.text]
         (imported,) = select_events([document], DocumentImported)
         imported = replace(
             imported, private_quotes=_list_private_quotes(stated), hides_limit=any(map(self._claims.hides_limit, texts))
         )
         events = [replace(document, event=imported), *coverage, *stated]
-        events += map(self._link_to, sorted(self._plan.earlier_files))
+        events += map(self._link_to, sorted(self._content.earlier_files))
 
         stored = await self._journal.append(events, self._job.transaction_id)
         self._progress.track(stored)
@@ -82,7 +82,7 @@ class FileWriter:
 
         The stored `document` tells which quotes are private.
         """
-        is_own = bool(self._plan.document_texts)
+        is_own = bool(self._content.document_texts)
         is_calendar = self._file.document.calendar is not None
         is_held_back = is_own and not is_calendar  # A calendar's notes are never shared anyway.
 
@@ -97,8 +97,8 @@ class FileWriter:
 
     async def append_new_items(self) -> None:
         """Journal the new messages, posts or pages with their statements, and queue the uploader's own."""
-        batch_size = _EVENTS_PER_COMMIT if self._plan.is_bulk else _ITEMS_PER_COMMIT
-        for batch in batched(self._plan.new_items, batch_size):
+        batch_size = _EVENTS_PER_COMMIT if self._content.is_bulk else _ITEMS_PER_COMMIT
+        for batch in batched(self._content.new_items, batch_size):
             versions = [self._build_version(item) for item in batch]
             sizes = self._measure_own_items(batch)
             await self._commit_versions(versions, after=partial(self._queue_items, sizes))
@@ -106,7 +106,7 @@ class FileWriter:
 
     async def share_known_items(self) -> None:
         """Count the items that were journaled before as done, and share them, since the project may lack them."""
-        for batch in batched(self._plan.known_items, _EVENTS_PER_COMMIT):
+        for batch in batched(self._content.known_items, _EVENTS_PER_COMMIT):
             if self._job.project:
                 await self._commit_versions([self._file.items.build_version(item, ()) for item in batch])
             await self._progress.advance(len(batch))
@@ -135,7 +135,7 @@ class FileWriter:
     def _build_document_statements(self) -> list[NewEvent[PreferenceStated]]:
         """Build the events for what was found in the continuous text or the calendar notes."""
         found: list[ExtractedStatement] = []
-        for index, text in enumerate(self._plan.document_texts):
+        for index, text in enumerate(self._content.document_texts):
             found += [replace(extracted, source=index) for extracted in self._statements.get(text, ())]
         return build_statement_events(self._file.document, self._file.upload, found)
 
@@ -173,8 +173,8 @@ class FileWriter:
 
     def _build_version(self, item: Item) -> ItemVersion:
         """Build the events for a new item and for the statements that were found in it."""
-        plan = self._plan
-        text = plan.item_texts.get(item)
+        content = self._content
+        text = content.item_texts.get(item)
         statements = self._statements.get(text, ()) if text else ()
         return self._file.items.build_version(item, statements)
 
@@ -182,7 +182,7 @@ class FileWriter:
         """Return how many characters an LLM would read for each item that the uploader wrote or saved, by item ID."""
         sizes: dict[str, int] = {}
         for item in items:
-            if text := self._plan.item_texts.get(item):
+            if text := self._content.item_texts.get(item):
                 sizes[build_item_id(item)] = measure_source(trim_context(text))
             elif self._file.items.is_saved_mail(item):
                 sizes[build_item_id(item)] = measure_text(item.text)

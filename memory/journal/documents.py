@@ -30,7 +30,7 @@ from memory.journal.uploads import (
     SourceProgress,
     StoredDocument,
     StoredUpload,
-    plan_runs,
+    divide_into_runs,
 )
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.clock import backdate
@@ -96,7 +96,7 @@ class DocumentStore:
             await cursor.executemany(SQL["put_document"], [row for row in rows if not row["code"]])
             inserted = [row for row in rows if await _insert_file(connection, row)]
             sizes = {row["place"]: row["size"] for row in inserted if not row["code"]}
-            await enqueue(connection, [run.job for run in plan_runs(id, sizes)])
+            await enqueue(connection, [run.job for run in divide_into_runs(id, sizes)])
 
             if extra_write is not None:
                 await extra_write(connection)

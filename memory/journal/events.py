@@ -67,7 +67,7 @@ type RoomQuery = (
         "overlapping_rooms",
         "rooms_with_conflict",
         "conflicts_among",
-        "settled_rooms",
+        "rooms_whose_conflict_may_end",
     ]
 )
 

@@ -147,7 +147,7 @@ SELECT stream FROM notification WHERE person = %(person)s AND kind = 'conflict' 
 
 -- The rooms in which a person's conflict may have ended without a change to their limits: it is over, it is about one of
 -- the `options` that they have answered for, or it has a time and their calendar has changed.
--- name: settled_rooms
+-- name: rooms_whose_conflict_may_end
 SELECT stream FROM notification n
 WHERE person = %(person)s AND kind = 'conflict' AND (causes && %(options)s::text[] OR (
     SELECT over_at <= %(now)s OR period IS NOT NULL AND %(timed)s FROM room WHERE stream = n.stream));

@@ -162,7 +162,7 @@ class FileRun(Value):
         return NewJob(task=READ_FILE_TASK, args=self.model_dump(exclude_defaults=True), lock=lock)
 
 
-def plan_runs(upload: str, sizes: Mapping[int, int]) -> Iterator[FileRun]:
+def divide_into_runs(upload: str, sizes: Mapping[int, int]) -> Iterator[FileRun]:
     """Divide an upload's files among jobs. Small neighbours share one, since a job costs as much as reading a note.
 
     Args:

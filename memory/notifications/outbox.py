@@ -123,7 +123,7 @@ class NotificationOutbox:
         """Claim the room that has waited longest for its notifications to be updated. None if no room is due."""
         return await self._postgres.fetch_record(QueuedRoom, "claim_notifying_room", lease_s=self._lease_s)
 
-    async def settle_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
+    async def finish_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
         """Store a room's notifications, hide its other ones, and queue the new ones to be sent in `delay_s`."""
         values = room.model_dump() | {
             "project": current.project,
@@ -137,7 +137,7 @@ class NotificationOutbox:
         }
 
         async def work(connection: Connection) -> None:
-            for statement in ("retire_notifications", "put_notifications", "spare_comments", "settle_notifying_room"):
+            for statement in ("retire_notifications", "put_notifications", "spare_comments", "finish_notifying_room"):
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
@@ -150,7 +150,7 @@ class NotificationOutbox:
         """List a project's members, and each seat of its guests."""
         return await self._postgres.fetch_records(PlanReader, "plan_readers", project=project)
 
-    async def settle_check(
+    async def finish_check(
         self, check: ReminderCheck, notices: Sequence[PlanNotice], again_at: datetime | None
     ) -> None:
         """Store the new notices of a project's plan, hide those that are not listed, and schedule any next check."""
@@ -165,7 +165,7 @@ class NotificationOutbox:
         }
 
         async def work(connection: Connection) -> None:
-            for statement in ("retire_plan_notices", "put_plan_notices", "settle_reminder_checks"):
+            for statement in ("retire_plan_notices", "put_plan_notices", "finish_reminder_checks"):
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
@@ -174,12 +174,12 @@ class NotificationOutbox:
         """Claim the notification that has been due longest to be mailed or pushed, if any, and count the attempt."""
         return await self._postgres.fetch_record(Notification, "claim_notification", lease_s=self._lease_s)
 
-    async def settle_notification(
+    async def finish_notification(
         self, notification: Notification, finished: Sequence[str], retry_in_s: float | None
     ) -> None:
         """Take a notification off the queue or, with `retry_in_s`, try it again on all but the `finished` channels."""
         await self._postgres.execute(
-            "settle_notification", id=notification.id, finished=[*finished], again_s=retry_in_s
+            "finish_notification", id=notification.id, finished=[*finished], again_s=retry_in_s
         )
 
     async def list_mailed_events(self, notification: Notification) -> list[MailedEvent]:
@@ -213,7 +213,7 @@ class NotificationOutbox:
         """
         return await self._postgres.fetch_record(OrphanedEvent, "claim_orphaned_event", lease_s=self._lease_s)
 
-    async def settle_orphan(self, event: OrphanedEvent, retry_in_s: float | None = None) -> None:
+    async def finish_orphan(self, event: OrphanedEvent, retry_in_s: float | None = None) -> None:
         """Delete the record of a mailed calendar event or, with `retry_in_s`, schedule another attempt to cancel it."""
         statement = "drop_orphaned_event" if retry_in_s is None else "postpone_orphaned_event"
         await self._postgres.execute(statement, **event.model_dump(exclude={"cancellation"}), again_s=retry_in_s)
@@ -225,6 +225,6 @@ class NotificationOutbox:
         """
         return await self._postgres.fetch_record(FormerAddress, "claim_former_address", lease_s=self._lease_s)
 
-    async def settle_former_address(self, former: FormerAddress) -> None:
+    async def drop_former_address(self, former: FormerAddress) -> None:
         """Delete a former address, so that no further warning is sent to it."""
         await self._postgres.execute("drop_former_address", id=former.id)

@@ -151,7 +151,7 @@ WHERE stream = (
 RETURNING stream, version;
 
 -- A room that has had another event meanwhile stays due.
--- name: settle_notifying_room
+-- name: finish_notifying_room
 UPDATE notification_outbox SET next_at = now() + make_interval(secs => %(again_s)s::float)
 WHERE stream = %(stream)s AND version = %(version)s;
 
@@ -199,7 +199,7 @@ FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(detail
      AS due (person, stream, kind, detail, may_send)
 WHERE may_send ON CONFLICT DO NOTHING;
 
--- name: settle_reminder_checks
+-- name: finish_reminder_checks
 WITH done AS (DELETE FROM reminder_check WHERE id = ANY(%(ids)s))
 INSERT INTO reminder_check (project, due_at, transaction_id)
 SELECT %(project)s, %(again_at)s, %(transaction_id)s WHERE %(again_at)s::timestamptz IS NOT NULL;
@@ -290,7 +290,7 @@ WHERE next_at <= now()
             ORDER BY next_at, id LIMIT 1)
 RETURNING id, person, project, stream, kind, created_at, read, attempts, detail, read_at, finished_channels;
 
--- name: settle_notification
+-- name: finish_notification
 UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float), finished_channels = %(finished)s
 WHERE id = %(id)s;
 
@@ -366,7 +366,7 @@ FROM due JOIN webhook w ON w.id = due.webhook
 WHERE (d.webhook, d.event) = (due.webhook, due.event) AND d.next_at <= now()
 RETURNING d.webhook, d.event::text, d.attempts, w.url, w.secret;
 
--- name: settle_delivery
+-- name: record_failed_delivery
 UPDATE webhook_delivery SET error = %(error)s, next_at = now() + make_interval(secs => %(again_s)s::float)
 WHERE webhook = %(webhook)s AND event = %(event)s::uuid;
 

@@ -100,7 +100,7 @@ class WebhookStore(PostgresStore):
             retry_in_s: When to send it again; None for never.
         """
         key = delivery.model_dump(include={"webhook", "event"})
-        statement = "finish_delivery" if error is None else "settle_delivery"
+        statement = "finish_delivery" if error is None else "record_failed_delivery"
         await self._postgres.execute(statement, **key, error=error, again_s=retry_in_s)
 
 

@@ -96,7 +96,7 @@ def list_labels(memory: Memory) -> list[str]:
     if data.get("project"):
         labels.append(PROJECT + data["project"])
 
-    conversation = f"conversation:{_digest(data.get('source_file'), data.get('thread'))}"
+    conversation = f"conversation:{_hash_names(data.get('source_file'), data.get('thread'))}"
     if is_message(memory):
         labels += [conversation, label_session(memory)]
 
@@ -109,13 +109,13 @@ def list_labels(memory: Memory) -> list[str]:
 def label_session(message: Memory, days_before: int = 0) -> str:
     """Return the label of a message's session, which is one day of its thread, or of a session before it."""
     thread = message.metadata.get("thread") or message.metadata.get("source_file")
-    return f"session:{_digest(thread)}:{read_day(message) - timedelta(days=days_before)}"
+    return f"session:{_hash_names(thread)}:{read_day(message) - timedelta(days=days_before)}"
 
 
 def label_participant(name: str) -> str:
     """Return how the labels of a person's part in a conversation begin. The conversation's own label follows."""
-    return f"participant:{_digest(name)}:"
+    return f"participant:{_hash_names(name)}:"
 
 
-def _digest(*parts: str | None) -> str:
+def _hash_names(*parts: str | None) -> str:
     return blake2b(repr(parts).encode(), digest_size=8).hexdigest()

@@ -16,7 +16,7 @@ from memory.postgres import SQL, Connection, PostgresStore
 from memory.retrieval.catalogue import is_dated, is_passage, list_appointments, list_labels, read_titled
 from memory.retrieval.index import Advance, IndexStatus, Neighbour, SearchIndex
 from memory.retrieval.keyword_index import Numbers, Posting, keep_keywords
-from memory.retrieval.windows import Window, join_messages, plan_windows
+from memory.retrieval.windows import Window, build_windows, join_messages
 from parley.errors import Fenced, RetrievalError, SyncError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.records import Memory
@@ -205,7 +205,7 @@ class _Writer:
         numbered = dict(enumerate(new.values(), first))
 
         await self.run("index_texts", batch=first, texts=await asyncio.to_thread(_encode_texts, numbered))
-        if windows := await asyncio.to_thread(plan_windows, numbered):
+        if windows := await asyncio.to_thread(build_windows, numbered):
             await self._add_windows(windows, after)
         return len(numbered)
 

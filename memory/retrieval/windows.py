@@ -34,7 +34,7 @@ def locate_message(message: Memory) -> tuple[str, int, str]:
     return message.metadata["created_at"][:19], message.metadata.get("start", 0), message.id
 
 
-def plan_windows(memories: Mapping[int, Memory]) -> list[Window]:
+def build_windows(memories: Mapping[int, Memory]) -> list[Window]:
     """Return the windows of the history among numbered memories. A post has its own, as has each of a few messages.
 
     Messages with different audiences never share a vector, which would let a guest probe for hidden words.

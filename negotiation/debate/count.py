@@ -25,7 +25,7 @@ from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, PlanSubmitted
+from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, ProposalSubmitted
 
 TELL_THEM = "Tell them"
 DECLINE = "I would rather not say"
@@ -61,8 +61,10 @@ def _is_settled(debate: Debate, person: str) -> bool:
     person's messages or files, or had an LLM failure. Nor does it count if the person takes part in the room
     themselves, for example by writing in it.
     """
-    check = debate.get_check(person)
-    if not (debate.proposal and check and check.settles) or any(list_pending(check, check.verdicts)):
+    twin_verdicts = debate.get_twin_verdicts(person)
+    if not (debate.proposal and twin_verdicts and twin_verdicts.settles) or any(
+        list_pending(twin_verdicts, twin_verdicts.verdicts)
+    ):
         return False
     return not has_part(debate, person)
 
@@ -183,7 +185,7 @@ def may_ask_people(debate: Debate) -> bool:
     if not (config.asks_approval and config.is_under_review and debate.proposal):
         return False
 
-    texts = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PlanSubmitted)]
+    texts = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, ProposalSubmitted)]
     if texts[-1].version < debate.progress.read_version or debate.is_revised_since(debate.proposal):
         return False
     return not (is_vetoed(debate) or any(verdict.is_against for verdict in debate.verdicts.values()))
@@ -332,8 +334,8 @@ def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
     There are three kinds: a twin is unsure whether a hard limit is broken, has yet to process some of its person's
     messages or files, or could not judge because of an error.
     """
-    for check in debate.list_checks():
-        yield from list_pending(check, [debate.get_verdict(check.person)])
+    for twin_verdicts in debate.list_twin_verdicts():
+        yield from list_pending(twin_verdicts, [debate.get_verdict(twin_verdicts.person)])
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
@@ -344,7 +346,9 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
         "over_budget" if the LLM budget ran out and there is no proposal that people could decide on. "failed" if the
         mediator's last attempt to propose failed for another reason.
     """
-    if debate.phase is Phase.OUTAGE or any(check.llm_failure == "unavailable" for check in debate.list_checks()):
+    if debate.phase is Phase.OUTAGE or any(
+        twin_verdicts.llm_failure == "unavailable" for twin_verdicts in debate.list_twin_verdicts()
+    ):
         return "unavailable"
     if debate.phase is Phase.OVER_BUDGET and debate.proposal is None:
         return "over_budget"

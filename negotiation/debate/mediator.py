@@ -19,11 +19,11 @@ from parley.options import Option
 from parley.rooms.debate import Source
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 
 
 @dataclass(frozen=True)
-class Setback:
+class Rejection:
     """Feedback that tells the mediator why its proposal or private questions were rejected, so that it can revise them.
 
     Attributes:
@@ -59,8 +59,8 @@ class Briefing:
             its person's name.
         confided: By person ID, that person's private messages to the mediator, and the mediator's questions to them
             with any answers.
-        standing: The proposal that is currently posted, if any.
-        setback: Why the mediator's last attempt was rejected, such as a leak or a veto, or why `standing` has become
+        current_proposal: The proposal that is currently posted, if any.
+        rejection: Why the mediator's last attempt was rejected, such as a leak or a veto, or why `current_proposal` has become
             impossible.
         may_ask: The IDs of the people to whom the mediator may put a private question.
         must_propose: The mediator must return a proposal. If False, it may return only questions, and wait.
@@ -73,8 +73,8 @@ class Briefing:
     free_times: Sequence[str] = ()
     notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
     confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    standing: Proposal | None = None
-    setback: Setback | None = None
+    current_proposal: Proposal | None = None
+    rejection: Rejection | None = None
     may_ask: Sequence[str] = ()
     must_propose: bool = True
     unchecked: Sequence[str] = ()
@@ -115,8 +115,8 @@ class Mediator(Protocol):
         After a refusal, the debate uses this to find the offending message and go on without it.
         """
 
-    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        """Convert `plan`, a proposal written by a planner (an outside program), to an `Option` for twins to judge.
+    async def read_facts(self, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime) -> Option:
+        """Convert `planner_proposal`, a proposal written by a planner (an outside program), to an `Option` for twins to judge.
 
         The option keeps the proposal's wording. It also has the structured facts (meetings, costs, dishes and tasks)
         found in that wording, and the IDs of the earlier decisions that adopting it would cancel.

@@ -22,7 +22,7 @@ from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.text.words import split_words
 
 _MAX_WORDS = 650  # a page
@@ -75,7 +75,9 @@ async def _probe(model: ChatModel, text: str) -> bool:
     return False
 
 
-async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+async def _read_planner_proposal(
+    model: ChatModel, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime
+) -> Option:
     """Read in one call a planner's proposal: its facts, and what it would end of the plan. Raises LlmError."""
     project = question.briefing
     numbers = {id: number for number, id in enumerate(project.lines, 1)}
@@ -83,15 +85,17 @@ async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitt
     def build_resolution(written: ReadProposal) -> Option:
         facts = _read_facts(question, now, written)
         ends = [get_numbered(list(numbers), number, "line of the plan") for number in written.ends]
-        return written.link_points(make_resolution(plan.title, plan.text, facts, {*plan.ends, *ends}))
+        return written.link_points(
+            make_resolution(planner_proposal.title, planner_proposal.text, facts, {*planner_proposal.ends, *ends})
+        )
 
     data = {
         "today": _describe_day(question, now),
         "members": list(_name_members(question).values()),
         "plan": [_present_decision(replace(decision, may_end=True), numbers) for decision in project.decisions],
-        "title": plan.title,
-        "proposal": plan.text,
-    } | _drop_empty({"diff": plan.diff})
+        "title": planner_proposal.title,
+        "proposal": planner_proposal.text,
+    } | _drop_empty({"diff": planner_proposal.diff})
     return await ask_and_read(model, compose_prompt(FACTS_PROMPT, data), ReadProposal, build_resolution)
 
 
@@ -130,7 +134,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         in_confidence[name] += briefing.confided.get(person, ())
 
     numbers = {id: number for number, id in enumerate(project.lines, 1)}
-    standing_ends = briefing.standing.resolution.ends if briefing.standing else ()
+    current_ends = briefing.current_proposal.resolution.ends if briefing.current_proposal else ()
     return _present_question(question) | {
         "today": _describe_day(question, briefing.now),
         "own_hours_are_in_zone": {question.get_name(person): zone for person, zone in project.zones.items()},
@@ -145,11 +149,11 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "free_times": briefing.free_times,
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
-        "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
+        "standing_proposal": briefing.current_proposal and briefing.current_proposal.list_lines(question),
         "is_challenge": bool(question.project_context.challenges),
-        "standing_proposal_ends": [number for id, number in numbers.items() if id in standing_ends],
-        "plan_has_changed_since": not set(project.ended).isdisjoint(standing_ends),
-        "setback": briefing.setback and _drop_empty(asdict(briefing.setback)),
+        "standing_proposal_ends": [number for id, number in numbers.items() if id in current_ends],
+        "plan_has_changed_since": not set(project.ended).isdisjoint(current_ends),
+        "setback": briefing.rejection and _drop_empty(asdict(briefing.rejection)),
         "may_ask": list(map(question.get_name, briefing.may_ask)),
         "may_wait_for_answers": bool(briefing.may_ask) and not briefing.must_propose,
     }
@@ -195,14 +199,14 @@ def _read_private_questions(briefing: Briefing, asked: Sequence[AskedPerson]) ->
 
 def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     """Return the proposal, which is the standing one with new dissent if that is kept. Raises ValueError."""
-    standing = briefing.standing
-    if standing and answer.keeps_decision:
-        has_new_text = split_words(answer.decision) not in ([], split_words(standing.resolution.details))
-        if has_new_text or not set(_read_ends(briefing.project, answer.ends)) <= set(standing.resolution.ends):
+    current_proposal = briefing.current_proposal
+    if current_proposal and answer.keeps_decision:
+        has_new_text = split_words(answer.decision) not in ([], split_words(current_proposal.resolution.details))
+        if has_new_text or not set(_read_ends(briefing.project, answer.ends)) <= set(current_proposal.resolution.ends):
             raise ValueError("with `keeps_decision`, leave `decision` and `ends` empty; to change one, do not set that")
-        if not set(briefing.project.ended).isdisjoint(standing.resolution.ends):
+        if not set(briefing.project.ended).isdisjoint(current_proposal.resolution.ends):
             raise ValueError("another decision has changed the `plan` since: write a new version that fits it")
-        proposal = standing
+        proposal = current_proposal
     else:
         proposal = _read_new_proposal(briefing, answer)
 
@@ -291,7 +295,7 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 PROPOSE = Job("mediate", llm=_propose, test=check_ability, cached=False)
 PROBE_TEXT = Job("mediate", llm=_probe, cached=False)
-READ_FACTS = Job("mediate", llm=_read_plan, cached=False)
+READ_FACTS = Job("mediate", llm=_read_planner_proposal, cached=False)
 
 
 @dataclass(frozen=True)
@@ -308,6 +312,6 @@ class LlmMediator:
         """Return whether the provider refuses a request that holds this text."""
         return await PROBE_TEXT.run(self.model, text)
 
-    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+    async def read_facts(self, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime) -> Option:
         """Return a planner's proposal as a resolution, with its facts and the lines of the plan that it would end."""
-        return await READ_FACTS.run(self.model, question, plan, now)
+        return await READ_FACTS.run(self.model, question, planner_proposal, now)

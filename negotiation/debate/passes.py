@@ -29,9 +29,9 @@ from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.review import (
     CheckedMove,
     TwinsAbsent,
-    ask_for_check,
+    ask_for_verdicts,
     build_draft,
-    find_setback,
+    find_rejection,
     require_llm,
     review_move,
 )
@@ -104,7 +104,7 @@ _STORED: dict[Outcome, PassOutcome] = {
 """The value of `PassEnded.outcome` for each outcome. The pass's other events tell apart those that share one."""
 
 
-def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
+def build_verdict_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEvent]:
     """Build the room events that store twins' responses to a proposal. `responses` are by person ID.
 
     Each twin gets an event for its verdicts. If the twin cited profile entries against the proposal, a second event
@@ -112,7 +112,7 @@ def build_check_events(responses: Mapping[str, ResponseToDraft]) -> list[RoomEve
     """
     events: list[RoomEvent] = []
     for person, response in responses.items():
-        events.append(VerdictsGiven(check=response.check))
+        events.append(VerdictsGiven(check=response.twin_verdicts))
         if response.entries:
             events.append(NoteExtended(person=person, entries=response.entries))
     return events
@@ -188,12 +188,12 @@ class Pass:
 
         await self.journal.write(StepStarted(step="proposal"))
         first = await self._propose()
-        if first.setback:
+        if first.rejection:
             return await self._reject(first)
 
         outcome = await self._post(first)
         for _ in range(1, self._debate.config.max_proposals):
-            if outcome is Outcome.CONTESTED and not (revised := await self._propose()).setback:
+            if outcome is Outcome.CONTESTED and not (revised := await self._propose()).rejection:
                 outcome = await self._post(revised)
             else:
                 break
@@ -341,7 +341,7 @@ class Pass:
         """Have the mediator write a proposal or private questions, and the twins check them for leaks and vetoes.
 
         If the check rejects the first attempt, no person sees it, and the mediator revises it once. If the revision is
-        rejected too, it is returned with a `setback` that says why.
+        rejected too, it is returned with a `rejection` that says why.
 
         Raises:
             TwinsAbsent: A twin did not answer, although the mediator had read confidential information of its person.
@@ -349,11 +349,11 @@ class Pass:
         """
         briefing = await self._build_briefing()
         checked = await self._check(briefing, await self.mediator.propose(briefing))
-        if checked.setback is None:
+        if checked.rejection is None:
             return checked
 
         briefing = await self._build_briefing()
-        briefing = replace(briefing, setback=checked.setback, must_propose=True)
+        briefing = replace(briefing, rejection=checked.rejection, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
 
     async def _check(self, briefing: Briefing, move: Move) -> CheckedMove:
@@ -366,18 +366,18 @@ class Pass:
             briefing: The input from which the mediator wrote the move.
 
         Returns:
-            The parts of the move that may be shown, the twins' responses, and a `setback` if the move must be revised.
+            The parts of the move that may be shown, the twins' responses, and a `rejection` if the move must be revised.
         """
         await self._stop_if_obsolete()
         debate = self._debate
         move = replace(move, proposal=move.proposal and _keep_explanation(debate, move.proposal))
         present = self.twins.list_present(debate.config.veto_holders)
         is_unchanged = move.proposal == debate.proposal and not move.to_people
-        if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
+        if is_unchanged and not (briefing.rejection or any(map(debate.needs_verdicts, present))):
             return CheckedMove(debate.proposal, (), debate.recall_responses(), None)
 
         checked = await review_move(debate, self.twins, briefing, move, self.absent)
-        if checked.setback:
+        if checked.rejection:
             await self._learn_from_failure(move.proposal, checked.responses)
         return checked
 
@@ -389,9 +389,9 @@ class Pass:
         decision as the proposal already posted, since they then apply to that one too.
         """
         standing = self._debate.proposal
-        is_standing = failed and standing and failed.resolution.id == standing.resolution.id
-        events = build_check_events(responses)
-        await self.journal.write(*(event for event in events if is_standing or isinstance(event, NoteExtended)))
+        is_current = failed and standing and failed.resolution.id == standing.resolution.id
+        events = build_verdict_events(responses)
+        await self.journal.write(*(event for event in events if is_current or isinstance(event, NoteExtended)))
 
     async def _build_briefing(self) -> Briefing:
         """Gather the input for the mediator's prompt: the debate, the confidential notes and the project's context.
@@ -419,8 +419,8 @@ class Pass:
             free_times=await self._list_free_times(now),
             notes={person: debate.get_note(person) for person in checking if person in noted},
             confided={person: list_exchange(debate, person) for person in checking},
-            standing=debate.proposal,
-            setback=find_setback(debate, debate.proposal, responses, self.absent) if debate.proposal else None,
+            current_proposal=debate.proposal,
+            rejection=find_rejection(debate, debate.proposal, responses, self.absent) if debate.proposal else None,
             may_ask=[person for person in seated if waits and is_small and person not in is_asked],
             must_propose=bool(debate.proposal) or awaits_answers(debate) or halfway is None or now >= halfway,
             unchecked=debate.config.unused,
@@ -443,16 +443,16 @@ class Pass:
         """Store the mediator's proposal and private questions, already checked for leaks, with the twins' verdicts.
 
         An accepted proposal replaces the previous one, and is announced in the room. A rejected proposal (one with a
-        `setback`) also replaces the previous one, but is marked as blocked and not announced. If its decision would
+        `rejection`) also replaces the previous one, but is marked as blocked and not announced. If its decision would
         expose somebody, its text is not stored at all. If the mediator only asked questions, the previous proposal
         stays.
         """
         await self._stop_if_obsolete()
-        is_blocked = checked.setback is not None
+        is_blocked = checked.rejection is not None
         events: list[RoomEvent] = []
         if checked.proposal or is_blocked:
             events.append(ProposalMade(proposal=checked.proposal, is_blocked=is_blocked))
-            events += build_check_events(checked.responses)
+            events += build_verdict_events(checked.responses)
         if checked.proposal and not is_blocked:
             events += [MessageWritten(message=announce(checked.proposal)), StepStarted(step="objections")]
         events += [PersonAsked(question=asked) for asked in checked.questions]
@@ -513,7 +513,7 @@ class Pass:
         approval and no twin is against the proposal, people are asked to answer it by a deadline.
         """
         debate = self._debate
-        text = debate.plan
+        text = debate.planner_proposal
         assert text is not None, "A planner's room opens together with its text."
         await self.journal.write(StepStarted(step="check"))
         proposal = debate.proposal
@@ -528,7 +528,7 @@ class Pass:
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)
-        answers = await run_together(ask_for_check(debate, self.twins, person, draft) for person in present)
+        answers = await run_together(ask_for_verdicts(debate, self.twins, person, draft) for person in present)
         responses = dict(zip(present, answers, strict=True))
         await self._publish(CheckedMove(proposal, (), responses, None))
         await self.team.speak(list_heard(debate.history), {})

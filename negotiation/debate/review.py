@@ -3,7 +3,7 @@
 The mediator reads confidential notes, so what it writes could give a secret away. Each twin therefore gives its verdict
 on the text, and *strikes* (rejects) the lines that misstate or expose its person. Code also strikes lines that copy
 confidential wording. A struck line of the explanation is simply removed. If a line of the decision itself is struck, or
-the decision is vetoed, the mediator gets a `Setback` that says what to revise.
+the decision is vetoed, the mediator gets a `Rejection` that says what to revise.
 
 Start at `review_move`, which `Pass._check` in `negotiation/debate/passes.py` calls. The twin's side is
 `Representative.judge` in `actors/representing/representative.py`, and then `actors/representing/judging/judge.py`.
@@ -15,7 +15,7 @@ from copy import replace
 from dataclasses import dataclass
 
 from negotiation.debate.exchange import list_told
-from negotiation.debate.mediator import Briefing, Move, Setback
+from negotiation.debate.mediator import Briefing, Move, Rejection
 from negotiation.debate.state import Debate
 from negotiation.twins.panel import Panel
 from negotiation.twins.turns import run_together
@@ -54,13 +54,13 @@ class CheckedMove:
             None if the mediator proposed nothing, or if a line of the decision itself was struck.
         questions: The private questions to people that were neither struck nor asked before.
         responses: Each twin's response, with its verdicts, by person ID.
-        setback: Why the mediator has to revise its output, such as a veto. None if the output was accepted.
+        rejection: Why the mediator has to revise its output, such as a veto. None if the output was accepted.
     """
 
     proposal: Proposal | None
     questions: Sequence[PrivateQuestion]
     responses: Mapping[str, ResponseToDraft]
-    setback: Setback | None
+    rejection: Rejection | None
 
 
 def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may_strike: bool = False) -> DraftToJudge:
@@ -78,7 +78,7 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
     return replace(draft, is_proposal=True, may_strike=may_strike)
 
 
-async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
+async def ask_for_verdicts(debate: Debate, twins: Panel, person: str, draft: DraftToJudge) -> ResponseToDraft:
     """Ask one person's twin to judge `draft`, a proposal or private questions, and return its response unstored.
 
     The twin also gets what its person has told the mediator in private. If `draft.may_strike`, it gets its own
@@ -89,7 +89,7 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: DraftT
     """
     heard = debate.list_heard(person) if draft.may_strike else ()
     draft = replace(draft, confided=list_told(debate, person), heard=heard)
-    before = debate.recall_check(person, draft.options[0]) if draft.options else None
+    before = debate.recall_verdicts(person, draft.options[0]) if draft.options else None
     unknown = TwinVerdicts(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # Earlier decisions still occupy the person's time, except the lines of the plan that this proposal would end.
     # "Keep it as it is" restates the disputed lines, so those are freed, or it would clash with its own bookings.
@@ -129,14 +129,14 @@ async def _ask_all(
 
     async def ask(person: str) -> ResponseToDraft:
         """Ask one person's twin to judge its draft. Retry once after any error but an LLM outage or a spent budget."""
-        response = await ask_for_check(debate, twins, person, drafts[person])
-        if response.check.llm_failure == "failed":  # A retry is cheaper than a new text that all must check.
-            return await ask_for_check(debate, twins, person, drafts[person])
+        response = await ask_for_verdicts(debate, twins, person, drafts[person])
+        if response.twin_verdicts.llm_failure == "failed":  # A retry is cheaper than a new text that all must check.
+            return await ask_for_verdicts(debate, twins, person, drafts[person])
         return response
 
     responses = dict(zip(drafts, await run_together(map(ask, drafts)), strict=True))
-    require_llm(response.check.llm_failure for response in responses.values())
-    failed = [person for person, response in responses.items() if response.check.llm_failure]
+    require_llm(response.twin_verdicts.llm_failure for response in responses.values())
+    failed = [person for person, response in responses.items() if response.twin_verdicts.llm_failure]
     if exposed := list(filter(briefing.has_secret_of, failed)):
         raise TwinsAbsent(exposed)
     return responses
@@ -150,7 +150,7 @@ async def review_move(
     Each twin judges the proposal, and strikes (rejects) lines that misstate or expose its person. Code then strikes
     lines that copy confidential wording. Struck questions and struck lines of the explanation are dropped.
 
-    The result has a `setback`, which tells the mediator what to revise, in three cases: a line of the decision itself
+    The result has a `rejection`, which tells the mediator what to revise, in three cases: a line of the decision itself
     is struck, a veto or a budget rules the decision out, or there is neither a proposal nor a question left.
 
     Args:
@@ -188,7 +188,7 @@ async def review_move(
     new = [asked for asked in move.to_people if asked.id not in {*debate.questions, *debate.replies}]
     questions = [asked for asked in new if _word_question(asked) not in struck]
     if move.proposal is None:
-        return CheckedMove(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
+        return CheckedMove(None, questions, responses, None if questions else Rejection(struck=sorted(struck)))
 
     is_struck = not struck.isdisjoint(resolution_lines)
     kept = replace(
@@ -197,16 +197,16 @@ async def review_move(
         concessions=_remove_lines(move.proposal.concessions, struck),
         dissent=_remove_lines(move.proposal.dissent, struck),
     )
-    setback = find_setback(debate, move.proposal, responses.values(), absent)
-    if is_struck or setback:
+    rejection = find_rejection(debate, move.proposal, responses.values(), absent)
+    if is_struck or rejection:
         shown = move.proposal.list_lines(question)
-        setback = replace(setback or Setback(), lines=shown, struck=[line for line in shown if line in struck])
-    return CheckedMove(None if is_struck else kept, questions, responses, setback)
+        rejection = replace(rejection or Rejection(), lines=shown, struck=[line for line in shown if line in struck])
+    return CheckedMove(None if is_struck else kept, questions, responses, rejection)
 
 
-def find_setback(
+def find_rejection(
     debate: Debate, proposal: Proposal, responses: Collection[ResponseToDraft], absent: Collection[str]
-) -> Setback | None:
+) -> Rejection | None:
     """Return feedback for the mediator on why a proposal is impossible, or None if no veto or budget rules it out.
 
     The feedback lists the proposal's vetoed lines, and any budget that it exceeds. The limit behind a veto is named
@@ -221,18 +221,18 @@ def find_setback(
     numbers: set[int] = set()
     broken = list(filter(None, [find_broken_budget(debate.config.question, proposal.resolution)]))
     for response in responses:
-        vetoes = debate.correct(response.check, proposal.resolution.id).vetoes
+        vetoes = debate.correct(response.twin_verdicts, proposal.resolution.id).vetoes
         for veto in vetoes:
             numbers.update(lines.keys() & veto.lines or [1])
-        if response.check.person in absent:
+        if response.twin_verdicts.person in absent:
             continue
         cited = {veto.evidence_id for veto in vetoes}
-        known = {source.id: source for source in (*debate.get_note(response.check.person), *response.entries)}
+        known = {source.id: source for source in (*debate.get_note(response.twin_verdicts.person), *response.entries)}
         broken += [source.text for source in debate.drop_refused(known.values()) if source.id in cited]
 
     if not (numbers or broken):
         return None
-    return Setback(impossible=[lines[number] for number in sorted(numbers)], broken=broken)
+    return Rejection(impossible=[lines[number] for number in sorted(numbers)], broken=broken)
 
 
 def _word_question(asked: PrivateQuestion) -> str:

@@ -16,8 +16,8 @@ from itertools import compress
 
 from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_impossible, list_answered
 from negotiation.debate.mediator import Mediator
-from negotiation.debate.passes import Pass, build_check_events
-from negotiation.debate.review import ask_for_check, build_draft
+from negotiation.debate.passes import Pass, build_verdict_events
+from negotiation.debate.review import ask_for_verdicts, build_draft
 from negotiation.debate.schedule import find_next_pass, find_payer, is_pass_due
 from negotiation.debate.state import Debate
 from negotiation.room_state.deadline import may_propose
@@ -28,7 +28,7 @@ from negotiation.twins.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.llm.cause import charge_to
 from parley.rooms.config import CloseReason
-from parley.rooms.lessons import AgreementLesson
+from parley.rooms.feedback import AgreementFeedback
 from parley.rooms.proposals import announce
 from parley.rooms.results import Result
 
@@ -111,7 +111,7 @@ class DebateRound:
         its person's LLM budget.
         """
         debate = self._debate
-        changed = filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders))
+        changed = filter(debate.needs_verdicts, self.twins.list_present(debate.config.veto_holders))
         await self._check_again(changed, each_pays=True)
 
     async def _check_again(self, people: Iterable[str], *, each_pays: bool = False) -> None:
@@ -133,9 +133,9 @@ class DebateRound:
             Nothing is stored if the call is charged to that person (`each_pays`), and their LLM budget is spent.
             """
             with charge_to(person if each_pays else None):
-                response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
-            if not (each_pays and response.check.llm_failure == "over_budget"):
-                await self.journal.write(*build_check_events({person: response}))
+                response = await ask_for_verdicts(debate, self.twins, person, build_draft(debate.checked))
+            if not (each_pays and response.twin_verdicts.llm_failure == "over_budget"):
+                await self.journal.write(*build_verdict_events({person: response}))
 
         await run_together(map(ask, people))
 
@@ -151,7 +151,7 @@ class DebateRound:
         provisional instead.
         """
         debate = self._debate
-        return debate.checked is not None and await self.twins.is_outdated(person, debate.get_check(person))
+        return debate.checked is not None and await self.twins.is_outdated(person, debate.get_twin_verdicts(person))
 
     def _count(self) -> RoundEnd:
         """Count who is for and against the proposal now, and return the result with any reason to close the room.
@@ -174,9 +174,9 @@ class DebateRound:
         wording = result.winner.text
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
-        lessons = [AgreementLesson(person, asked.room, asked.project, asked.text, wording) for person in agreed]
+        feedback = [AgreementFeedback(person, asked.room, asked.project, asked.text, wording) for person in agreed]
         settled = [person for person in present if find_response(debate, person) == "settled"]
-        return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed, settled)
+        return RoundEnd(result, closed_by, feedback, list_answered(debate), agreed, settled)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
         """Return why the room closes now, given the `result` of the latest count, or None if the room stays open.

@@ -23,8 +23,8 @@ from parley.rooms.submissions import (
     NoteCorrected,
     PassRequested,
     PauseEnded,
-    PlanSubmitted,
     ProfileChanged,
+    ProposalSubmitted,
     QuestionAnswered,
     Reopened,
     WordsConfided,
@@ -166,7 +166,7 @@ def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
                 yield _Cause(stored, None if by_organiser else person, is_urgent)
             case PassRequested(person=person):
                 yield _Cause(stored, person, is_urgent=True)
-            case ListsReviewed() | PlanSubmitted():
+            case ListsReviewed() | ProposalSubmitted():
                 yield _Cause(stored, is_urgent=True)
             case GuestsAdmitted() if stored.version in hidings:
                 yield _Cause(stored, is_urgent=True)

@@ -33,8 +33,8 @@ from parley.rooms.submissions import (
     ListsReviewed,
     NoteCorrected,
     Objected,
-    PlanSubmitted,
     ProfileChanged,
+    ProposalSubmitted,
     QuestionAnswered,
     Removed,
     Reopened,
@@ -62,7 +62,7 @@ class Debate:
         proposal: The one that people can agree to, if any.
         blocked: One that no twin struck, but that is not possible for somebody. Only they may see its decision.
         versions: The posted proposals, oldest first, and of those with one resolution only the last.
-        plan: The planner's latest text, if the room has a planner.
+        planner_proposal: The planner's latest text, if the room has a planner.
         answers: The answer of each person that counts now. It may be about an earlier version.
         questions: What the mediator has asked people, by question ID.
         replies: People's answers to those, by question ID.
@@ -77,7 +77,7 @@ class Debate:
         self.proposal: Proposal | None = None
         self.blocked: Proposal | None = None
         self.versions: list[Proposal] = []
-        self.plan: PlanSubmitted | None = None
+        self.planner_proposal: ProposalSubmitted | None = None
         self.questions: dict[str, PrivateQuestion] = {}
         self.replies: dict[str, QuestionAnswered] = {}
         self.progress = Progress()
@@ -90,7 +90,7 @@ class Debate:
         self._text = ""  # the ID of the `checked` resolution, or else of the last that twins have checked
         self._answers: defaultdict[str, list[Answer]] = defaultdict(list)
         self._positions: dict[str, int] = {}
-        self._checks_by_text: defaultdict[str, dict[str, _Known[TwinVerdicts]]] = defaultdict(
+        self._verdicts_by_text: defaultdict[str, dict[str, _Known[TwinVerdicts]]] = defaultdict(
             dict
         )  # by the resolution's ID
         self._extensions: list[_Known[NoteExtended]] = []
@@ -111,7 +111,11 @@ class Debate:
     def question(self) -> RoomQuestion:
         """The room's question as a twin gets it, which in a planner's room includes the latest text."""
         asked = self.config.question
-        return replace(asked, planned=f"{self.plan.text}\n{self.plan.diff}".strip()) if self.plan else asked
+        return (
+            replace(asked, planner_text=f"{self.planner_proposal.text}\n{self.planner_proposal.diff}".strip())
+            if self.planner_proposal
+            else asked
+        )
 
     @property
     def resolution_id(self) -> str:
@@ -119,8 +123,8 @@ class Debate:
         return self.proposal.resolution.id if self.proposal else ""
 
     @property
-    def _checks(self) -> dict[str, _Known[TwinVerdicts]]:
-        return self._checks_by_text[self._text]
+    def _latest_verdicts(self) -> dict[str, _Known[TwinVerdicts]]:
+        return self._verdicts_by_text[self._text]
 
     @property
     def checked(self) -> Proposal | None:
@@ -129,25 +133,25 @@ class Debate:
 
     def is_revised_since(self, proposal: Proposal) -> bool:
         """Return whether a planner's latest text has other words than this proposal, or names other lines to end."""
-        if self.plan is None:
+        if self.planner_proposal is None:
             return False
         resolution = proposal.resolution
         named = set(resolution.ends).difference(proposal.implied_ends)
-        latest = make_resolution(self.plan.title, self.plan.text, resolution.facts)
-        return (latest.text, set(self.plan.ends)) != (resolution.text, named)
+        latest = make_resolution(self.planner_proposal.title, self.planner_proposal.text, resolution.facts)
+        return (latest.text, set(self.planner_proposal.ends)) != (resolution.text, named)
 
-    def get_check(self, person: str) -> TwinVerdicts | None:
+    def get_twin_verdicts(self, person: str) -> TwinVerdicts | None:
         """Return a twin's check of the `checked` proposal, or None if there is none."""
-        return self._checks[person].content if person in self._checks else None
+        return self._latest_verdicts[person].content if person in self._latest_verdicts else None
 
     def get_verdict(self, person: str) -> Verdict:
         """Return a twin's verdict on the mediator's last text, as its person has corrected it. It may know nothing."""
-        check = self.get_check(person)
-        return self.correct(check, self._text) if check else Verdict(option=self._text)
+        twin_verdicts = self.get_twin_verdicts(person)
+        return self.correct(twin_verdicts, self._text) if twin_verdicts else Verdict(option=self._text)
 
-    def recall_check(self, person: str, resolution: Option) -> TwinVerdicts | None:
+    def recall_verdicts(self, person: str, resolution: Option) -> TwinVerdicts | None:
         """Return a twin's last check of this very resolution, whenever that was proposed."""
-        known = self._checks_by_text[resolution.id].get(person)
+        known = self._verdicts_by_text[resolution.id].get(person)
         return known.content if known else None
 
     @property
@@ -155,35 +159,35 @@ class Debate:
         """The verdicts of those whose vetoes count."""
         return {person: self.get_verdict(person) for person in self.config.veto_holders}
 
-    def list_checks(self) -> list[TwinVerdicts]:
+    def list_twin_verdicts(self) -> list[TwinVerdicts]:
         """Return the checks behind the `verdicts`, as far as twins have given them."""
-        return list(filter(None, map(self.get_check, self.config.veto_holders)))
+        return list(filter(None, map(self.get_twin_verdicts, self.config.veto_holders)))
 
     def recall_responses(self) -> dict[str, ResponseToDraft]:
         """Return the checks by person, each with the entries of the note that speak against the proposal."""
         responses = {}
-        for check in self.list_checks():
-            verdict = self.get_verdict(check.person)
+        for twin_verdicts in self.list_twin_verdicts():
+            verdict = self.get_verdict(twin_verdicts.person)
             cited = verdict.against if verdict.is_against else ()
-            entries = [source for source in self.get_note(check.person) if source.id in cited]
-            responses[check.person] = ResponseToDraft(check=check, entries=tuple(entries))
+            entries = [source for source in self.get_note(twin_verdicts.person) if source.id in cited]
+            responses[twin_verdicts.person] = ResponseToDraft(twin_verdicts=twin_verdicts, entries=tuple(entries))
         return responses
 
-    def correct(self, check: TwinVerdicts, option: str) -> Verdict:
+    def correct(self, twin_verdicts: TwinVerdicts, option: str) -> Verdict:
         """Return the verdict on the `option` with this ID, after its person's answers to whether that is possible.
 
         A doubt that they have answered with no is a veto in every version that raises it again, until they say yes.
         """
-        answers = [answer for answer in self._limit_answers if answer.person == check.person]
-        verdict = correct_verdict(check.get_verdict(option), answers)
+        answers = [answer for answer in self._limit_answers if answer.person == twin_verdicts.person]
+        verdict = correct_verdict(twin_verdicts.get_verdict(option), answers)
         is_possible = {limit: answer.is_possible for answer in answers for limit in answer.limits}
         refused = [doubt for doubt in verdict.doubts if not is_possible.get(doubt.evidence_id, True)]
         doubts = [doubt for doubt in verdict.doubts if doubt not in refused]
         return replace(verdict, vetoes=(*verdict.vetoes, *refused), doubts=doubts) if refused else verdict
 
-    def needs_check(self, person: str) -> bool:
+    def needs_verdicts(self, person: str) -> bool:
         """Return whether a twin has yet to check the proposal with all that it knows."""
-        known = self._checks.get(person)
+        known = self._latest_verdicts.get(person)
         if known is None or known.content.llm_failure:
             return True
         return not self._is_current(person, known.as_of)
@@ -215,7 +219,7 @@ class Debate:
 
     def has_outdated_note(self, person: str) -> bool:
         """Return whether a twin has checked the proposal with other limits or views than the mediator was told of."""
-        known = self._checks.get(person)
+        known = self._latest_verdicts.get(person)
         if known is None or known.content.llm_failure or self.config.is_plan:
             return False
         if known.as_of < self._positions.get(person, -1):
@@ -228,7 +232,7 @@ class Debate:
 
     def find_change(self, person: str) -> StoredEvent | None:
         """Return the event that showed a twin to know new limits, or to have turned against the proposal, if any."""
-        return self._checks[person].stored if self.has_outdated_note(person) else self.turned.get(person)
+        return self._latest_verdicts[person].stored if self.has_outdated_note(person) else self.turned.get(person)
 
     def get_note(self, person: str) -> list[Source]:
         """Return what a twin has told the mediator: its note, and what it has added since its profile last changed.
@@ -320,8 +324,8 @@ class Debate:
                 self._extensions.append(_Known(extension, self._input_version, stored))
             case ProposalMade() as made if not is_hidden and (made.proposal or made.is_blocked):
                 self._record_proposal(made, stored)
-            case VerdictsGiven(check=check):
-                self._record_check(check, stored)
+            case VerdictsGiven(check=twin_verdicts):
+                self._record_verdicts(twin_verdicts, stored)
             case PersonAsked(question=question) if question and not is_hidden:
                 self.questions[question.id] = question
 
@@ -331,28 +335,30 @@ class Debate:
         self.blocked = made.proposal if made.is_blocked else None
         self._text = made.proposal.resolution.id if made.proposal else ""
         if self.progress.step is None:  # It was blocked until now, so those who are against it have yet to object.
-            self.turned |= {person: stored for person in self._checks if self.get_verdict(person).is_against}
+            self.turned |= {person: stored for person in self._latest_verdicts if self.get_verdict(person).is_against}
 
         if self.proposal:
             if self.versions and self.versions[-1].resolution.id == self.proposal.resolution.id:
                 self.versions.pop()
             self.versions.append(self.proposal)
 
-    def _record_check(self, check: TwinVerdicts, stored: StoredEvent) -> None:
+    def _record_verdicts(self, twin_verdicts: TwinVerdicts, stored: StoredEvent) -> None:
         """Take in a check, and note if its twin has turned against the proposal between two passes."""
-        before = self.get_verdict(check.person)
-        text = check.verdicts[0].option if check.verdicts else ""
-        known = self._checks_by_text[text].get(check.person)
-        if known and known.content == check:  # A pass repeats the checks that still hold, and those are no news.
+        before = self.get_verdict(twin_verdicts.person)
+        text = twin_verdicts.verdicts[0].option if twin_verdicts.verdicts else ""
+        known = self._verdicts_by_text[text].get(twin_verdicts.person)
+        if (
+            known and known.content == twin_verdicts
+        ):  # A pass repeats the checks that still hold, and those are no news.
             stored = known.stored
-        self._checks_by_text[text][check.person] = _Known(check, self._input_version, stored)
+        self._verdicts_by_text[text][twin_verdicts.person] = _Known(twin_verdicts, self._input_version, stored)
         if self.checked is None:  # A struck text is not stored, but its vetoes count.
             self._text = text
 
-        after = self.get_verdict(check.person)
+        after = self.get_verdict(twin_verdicts.person)
         has_turned = (after.is_against and not before.is_against) or (after.vetoes and not before.vetoes)
         if has_turned and self.progress.step is None:
-            self.turned[check.person] = stored
+            self.turned[twin_verdicts.person] = stored
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in a person's answer, or note what makes a twin's work out of date."""
@@ -367,8 +373,8 @@ class Debate:
                 self.replies[submission.question] = submission
             case LimitAnswered():
                 self._limit_answers.append(submission)
-            case PlanSubmitted():
-                self.plan = submission
+            case ProposalSubmitted():
+                self.planner_proposal = submission
             case ProfileChanged(person=person) | Joined(person=person):
                 self._changed[person] = version
             case Withdrawal(person=str(person), sources=[_, *_]):  # Its twin may have lost an entry.

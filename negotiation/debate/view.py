@@ -104,7 +104,7 @@ class DebateView:
         return PublicDebate(
             proposal=self._publish(self.proposal, plan) if self.proposal else None,
             card=self._build_card(self.proposal, own, plan) if self.proposal else None,
-            step=debate.progress.step if not self._history.is_settled else None,
+            step=debate.progress.step if not self._history.is_up_to_date else None,
             notice=self._write_notice(),
             has_failed=has_failed(debate),
             is_under_review=debate.history.is_under_review,
@@ -318,8 +318,8 @@ class DebateView:
     def _explain_unread(self, person: str) -> str:
         """Return why the mediator has not read some of a person's words, or "" if it has or is about to."""
         said = self._history.conversation
-        standing = [words for words in said.contributions if words.person == person and not words.hidden_at]
-        refusal = _UNREAD["refused"] if any(said.refused.intersection(words.ids) for words in standing) else ""
+        visible = [words for words in said.contributions if words.person == person and not words.hidden_at]
+        refusal = _UNREAD["refused"] if any(said.refused.intersection(words.ids) for words in visible) else ""
         return f"{self._explain_delay(person)} {refusal}".strip()
 
     def _explain_delay(self, person: str) -> str:
@@ -361,7 +361,11 @@ def _explain_undecided(closing: Result) -> str:
 
 def _describe_pending(result: Result) -> str:
     """Return why a result is provisional, without saying for whom, or "" if it is not."""
-    causes = [text for kind, text in _PROVISIONAL.items() if any(check.kind == kind for check in result.pending)]
+    causes = [
+        text
+        for kind, text in _PROVISIONAL.items()
+        if any(twin_verdicts.kind == kind for twin_verdicts in result.pending)
+    ]
     return f"Provisional: {', and '.join(causes)}." if causes else ""
 
 

@@ -86,7 +86,7 @@ async def find_conflict(
     if not query.options:
         return None
 
-    counted = history.current.checks.get(person) or TwinVerdicts(person=person)
+    counted = history.current.verdicts_by_person.get(person) or TwinVerdicts(person=person)
     causes = []
     for cause in await ask_twin(query):
         verdict = counted.get_verdict(cause.option)  # If it had a veto, the person has lifted that.
@@ -142,7 +142,9 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
         options = [option for option in listed.options if option in result.adopted or listed.is_motion]
         lists.append(replace(listed, options=options))
 
-    checks = [round.checks[person] for person in question.participants if person in round.checks]
+    all_verdicts = [
+        round.verdicts_by_person[person] for person in question.participants if person in round.verdicts_by_person
+    ]
     return Closing(
         at=stored.occurred_at,
         question=replace(question, lists=lists, context=(), description="", searches=()),
@@ -151,7 +153,7 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
         is_best_guess=result.is_best_guess,
         is_tied=result.outcome == "tied",
         absent=result.absent,
-        known_limits={check.person: check.known_limits for check in checks},
+        known_limits={twin_verdicts.person: twin_verdicts.known_limits for twin_verdicts in all_verdicts},
         ends=result.ends,
     )
 

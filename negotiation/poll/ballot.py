@@ -33,8 +33,8 @@ class Ballot:
         self._person = person
         self._poll = poll
         self._answers = poll.get_answers(person)
-        stored = poll.round.checks.get(person)
-        self._check = stored if stored and stored.verdicts else predicted
+        stored = poll.round.verdicts_by_person.get(person)
+        self._twin_verdicts = stored if stored and stored.verdicts else predicted
 
         shows = VisibleRoom(history, Reader(person, insider=True)).shows_option
         lists = [replace(listed, options=tuple(filter(shows, listed.options))) for listed in poll.question.lists]
@@ -171,7 +171,7 @@ class Ballot:
         return correct_verdict(self._get_twins_verdict(option), self._answers.limits)
 
     def _get_twins_verdict(self, option: str) -> Verdict:
-        return self._check.get_verdict(option) if self._check else Verdict(option=option)
+        return self._twin_verdicts.get_verdict(option) if self._twin_verdicts else Verdict(option=option)
 
     def _find_own_answer(self, option: Option) -> Answer | None:
         """Return what they have answered. Sending the form unchanged must lift no limit, so such a yes is left out."""

@@ -53,7 +53,7 @@ class Count:
         """Return what the room would decide if it closed now, with the questions that it would then leave open."""
         poll = self._poll
         config = poll.config
-        checks = [poll.get_check(person) for person in self._people]
+        all_verdicts = [poll.get_twin_verdicts(person) for person in self._people]
         pending = tuple(self._list_pending()) if self._picks else ()
         tally = Tally(
             rule=config.rule,
@@ -83,8 +83,8 @@ class Count:
             best_attended=tuple(best_attended),
             absent=self._collect_absent(),
             llm_failure=self._find_llm_failure(),
-            is_reading=any(check.is_reading for check in checks),
-            awaits_text=any(check.awaits_text for check in checks),
+            is_reading=any(twin_verdicts.is_reading for twin_verdicts in all_verdicts),
+            awaits_text=any(twin_verdicts.awaits_text for twin_verdicts in all_verdicts),
         )
 
     def _find_outcome(self) -> Outcome:
@@ -94,14 +94,16 @@ class Count:
             return "tied" if "tied" in outcomes else "decided"
 
         outcome = next(outcome for outcome in outcomes if outcome != "decided")
-        lacks_answers = self._find_llm_failure() or any(self._poll.get_check(one).awaits_text for one in self._people)
+        lacks_answers = self._find_llm_failure() or any(
+            self._poll.get_twin_verdicts(one).awaits_text for one in self._people
+        )
         if lacks_answers and outcome not in ("all_vetoed", "none_acceptable"):
             return "incomplete"
         return outcome
 
     def _find_llm_failure(self) -> LlmFailure | None:
         """Return why the count lacks an answer of the LLM. What is waited out comes first."""
-        failures = {self._poll.get_check(person).llm_failure for person in self._people}
+        failures = {self._poll.get_twin_verdicts(person).llm_failure for person in self._people}
         if "unavailable" in failures:
             return "unavailable"
         if "over_budget" in failures:
@@ -148,7 +150,7 @@ class Count:
             if is_about_times and person in poll.question.optional:  # No limit of theirs can rule a time out.
                 continue
             verdicts = [poll.get_verdict(person, option) for option in self._list_commitments(person)]
-            yield from list_pending(poll.get_check(person), verdicts)
+            yield from list_pending(poll.get_twin_verdicts(person), verdicts)
         if poll.config.unused:
             yield PendingCheck(kind="unused")
 
@@ -175,8 +177,8 @@ def _change_all_or_nothing(decisions: Sequence[ListDecision]) -> list[ListDecisi
     """
     kept = [decision for decision in decisions if any(option.keeps_plan for option in decision.adopted)]
     undecided = [decision for decision in decisions if decision.result.outcome not in ("decided", "tied")]
-    standing = kept or undecided or decisions
-    return [decision if decision in standing else decision.drop_picks() for decision in decisions]
+    current = kept or undecided or decisions
+    return [decision if decision in current else decision.drop_picks() for decision in decisions]
 
 
 def list_overruled(poll: Poll, person: str) -> list[Option]:

@@ -216,13 +216,13 @@ class ListCount:
     def _share_out(self) -> ListDecision:
         """Have the solver give each task an owner. That is a guess where the owner's rating of it is unknown."""
         poll = self._poll
-        checks = {}
+        verdicts_by_person = {}
         for person in poll.voters:
             verdicts = [self._verdicts[option.id][person] for option in self._listed.options]
-            checks[person] = replace(poll.get_check(person), verdicts=verdicts)
+            verdicts_by_person[person] = replace(poll.get_twin_verdicts(person), verdicts=verdicts)
 
-        split = split_tasks(poll.question, self._listed, checks, poll.config.make_rng("tasks"))
+        split = split_tasks(poll.question, self._listed, verdicts_by_person, poll.config.make_rng("tasks"))
         owners = {id: option.facts.tasks[0].owner for id, option in zip(self._options, split.options, strict=False)}
         unrated = {owner for id, owner in owners.items() if owner and id not in self._ratings[owner]}
         result = ListResult(name=self._listed.name, outcome=split.outcome, picked=tuple(owners), note=split.note)
-        return ListDecision(result, split.options, unrated if len(checks) > 1 else ())
+        return ListDecision(result, split.options, unrated if len(verdicts_by_person) > 1 else ())

@@ -252,7 +252,7 @@ class _Writer:
         supporters = set()
         opponents = set()
         for message in self._messages:
-            verdict = poll.get_check(message.person).get_verdict(row.option.id)
+            verdict = poll.get_twin_verdicts(message.person).get_verdict(row.option.id)
             proposed = [option.label.casefold() for option in message.proposed.get(listed.name, ())]
             if row.option.label.casefold() in proposed or {*message.used} & {*verdict.supporting}:
                 supporters.add(message.person)

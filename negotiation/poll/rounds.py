@@ -74,7 +74,7 @@ class PollRound:
             await self._break_deadlocks()
 
         result = await self._count()
-        if self._find_close_reason(result) and await self._renew_checks():
+        if self._find_close_reason(result) and await self._renew_verdicts():
             result = await self._count()
         if self._is_superseded():
             raise RoundSuperseded
@@ -199,8 +199,8 @@ class PollRound:
 
         async def ask(person: str) -> None:
             response = await self._twins.judge(person, question, draft)
-            if not (payer and response.check.llm_failure == "over_budget"):
-                await self._journal.write_answer(VerdictsGiven(check=response.check))
+            if not (payer and response.twin_verdicts.llm_failure == "over_budget"):
+                await self._journal.write_answer(VerdictsGiven(check=response.twin_verdicts))
 
         with charge_to(payer):
             await run_together(map(ask, people))
@@ -220,11 +220,13 @@ class PollRound:
 
         stale = []
         for person in self._people:
-            check = self._round.checks.get(person)
-            if check is None:
+            twin_verdicts = self._round.verdicts_by_person.get(person)
+            if twin_verdicts is None:
                 lacks_verdicts = since is None  # A newcomer's seat is news.
             else:
-                lacks_verdicts = not check.llm_failure and ids - {verdict.option for verdict in check.verdicts}
+                lacks_verdicts = not twin_verdicts.llm_failure and ids - {
+                    verdict.option for verdict in twin_verdicts.verdicts
+                }
             known = max(self._round.judged_at.get(person, 0), since.input_version if since else 0)
             if lacks_verdicts or self._has_news(person, known, news):
                 stale.append(person)
@@ -241,7 +243,7 @@ class PollRound:
                 return True
         return False
 
-    async def _renew_checks(self) -> bool:
+    async def _renew_verdicts(self) -> bool:
         """Ask again each twin whose check may lack something, as a room does before it closes. Return whether any was.
 
         A twin that cannot keep up with its person's limits counts as absent, which makes the result provisional.
@@ -252,16 +254,18 @@ class PollRound:
         await self._judge(behind, reopenings[-1].person if reopenings else None)  # The opener pays only once.
 
         for renewals in range(MAX_RENEWALS + 1):
-            checks = self._round.checks
-            are_outdated = await run_together(self._twins.is_outdated(one, checks.get(one)) for one in self._people)
+            verdicts_by_person = self._round.verdicts_by_person
+            are_outdated = await run_together(
+                self._twins.is_outdated(one, verdicts_by_person.get(one)) for one in self._people
+            )
             outdated = list(compress(self._people, are_outdated))
             if not outdated:
                 return bool(behind or renewals)
             if renewals < MAX_RENEWALS:
                 await self._judge(outdated)
             else:
-                failed = [replace(checks[person], llm_failure="failed") for person in outdated]
-                await self._journal.write(*(VerdictsGiven(check=check) for check in failed))
+                failed = [replace(verdicts_by_person[person], llm_failure="failed") for person in outdated]
+                await self._journal.write(*(VerdictsGiven(check=twin_verdicts) for twin_verdicts in failed))
         return True
 
     def _has_missed(self, person: str) -> bool:
@@ -269,7 +273,7 @@ class PollRound:
         judged_at = self._round.judged_at[person]
         if self._config.model and self._has_news(person, judged_at, {"comment"}):
             return True
-        return bool(self._round.checks[person].llm_failure) and judged_at != self._round.input_version
+        return bool(self._round.verdicts_by_person[person].llm_failure) and judged_at != self._round.input_version
 
     # The count
 

@@ -39,9 +39,9 @@ class Poll:
         """The participants who take part: they have marked something, or their twin has answered."""
         return [person for person in self.question.participants if self._takes_part(person)]
 
-    def get_check(self, person: str) -> TwinVerdicts:
+    def get_twin_verdicts(self, person: str) -> TwinVerdicts:
         """Return the latest check of a person's twin, which is blank before its first."""
-        return self.round.checks.get(person) or TwinVerdicts(person=person)
+        return self.round.verdicts_by_person.get(person) or TwinVerdicts(person=person)
 
     def get_answers(self, person: str) -> Answers:
         """Return what a person has said themselves."""
@@ -51,7 +51,7 @@ class Poll:
 
     def get_verdict(self, person: str, option: Option) -> Verdict:
         """Return a person's verdict as it counts. A motion's "No" is rated as the opposite of its "Yes"."""
-        verdict = self.get_check(person).get_verdict(option.id)
+        verdict = self.get_twin_verdicts(person).get_verdict(option.id)
         if option.id in self.rows:
             return self.get_answers(person).apply(verdict, self._find_own_veto(person, option))
 
@@ -61,7 +61,9 @@ class Poll:
 
     def is_unchecked(self, person: str) -> bool:
         """Return whether a person's twin, or its LLM, has not answered."""
-        return person not in self.round.checks or self.round.checks[person].llm_failure is not None
+        return (
+            person not in self.round.verdicts_by_person or self.round.verdicts_by_person[person].llm_failure is not None
+        )
 
     def find_response(self, person: str) -> PersonResponse:
         """Return a person's answer, if it covers every option. What leads makes no difference."""
@@ -97,7 +99,7 @@ class Poll:
         return Turnout(answered=answered, expected=max(expected, answered, 1))
 
     def _takes_part(self, person: str) -> bool:
-        has_rating = any(verdict.rating is not None for verdict in self.get_check(person).verdicts)
+        has_rating = any(verdict.rating is not None for verdict in self.get_twin_verdicts(person).verdicts)
         return (
             has_rating
             or not self.is_unchecked(person)

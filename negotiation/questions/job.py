@@ -40,7 +40,7 @@ class LlmParser(QuestionParser):
         return replace(take_as_given(request), unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
 
 
-class PlanParser(QuestionParser):
+class PlannerProposalParser(QuestionParser):
     """Stands in for the parser: a plan lists nothing, and its room reads the facts of each version."""
 
     @override

@@ -103,7 +103,7 @@ class Conversation:
             with_withdrawn: Also those that a withdrawal named, for a caller that leaves out their words.
         """
         latest = {posted.person: posted.content for posted in self.messages if posted.content.kind == "position"}
-        standing: dict[str, Message] = {}
+        visible: dict[str, Message] = {}
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
             is_replaced = message.kind == "position" and message.id != latest[message.person].id
@@ -111,8 +111,8 @@ class Conversation:
             if is_replaced or has_lapsed:
                 continue
             if posted.hidden_at is None or (with_withdrawn and posted.withdrawal):
-                standing[message.id] = message
-        return list(standing.values())
+                visible[message.id] = message
+        return list(visible.values())
 
     def find_open_guess(self, person: str) -> Message | None:
         """Return a twin's guess, unless it is hidden or its person has answered the question, even in confidence."""
@@ -126,8 +126,8 @@ class Conversation:
 
     def list_hidden_ids(self) -> list[str]:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
-        standing = {posted.content.id for posted in self.messages if posted.hidden_at is None}
-        return [posted.content.id for posted in self.messages if posted.content.id not in standing]
+        visible = {posted.content.id for posted in self.messages if posted.hidden_at is None}
+        return [posted.content.id for posted in self.messages if posted.content.id not in visible]
 
     def list_hidden_versions(self) -> set[int]:
         """Return the stream versions of the events that have hidden words."""
@@ -135,8 +135,8 @@ class Conversation:
 
     def list_hidden_texts(self) -> set[str]:
         """Return the IDs of the hidden proposals, private questions and messages, unless one was written again."""
-        standing = {_identify(text.content) for text in self.texts if text.hidden_at is None}
-        return {_identify(text.content) for text in self.texts}.difference(standing).union(self.list_hidden_ids())
+        visible = {_identify(text.content) for text in self.texts if text.hidden_at is None}
+        return {_identify(text.content) for text in self.texts}.difference(visible).union(self.list_hidden_ids())
 
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
@@ -172,14 +172,14 @@ class Conversation:
         so once they have written to the mediator, since a new position would show that they have.
         """
         positions = self._list_positions(person)
-        standing = [position for position in positions if not position.hidden_at]
+        visible = [position for position in positions if not position.hidden_at]
         last = self.openings.get(person)
         was_silent = last and last.mode != "only_vote" and not (last.llm_failure or positions)
-        if any(said.person == person for said in self.confidences) and (standing or was_silent):
+        if any(said.person == person for said in self.confidences) and (visible or was_silent):
             return True
 
         openings = [posted.content for posted in self.messages if posted.person == person and posted.content.is_opening]
-        return any(position.is_own for position in standing) or any(said.id in self._withdrawn for said in openings)
+        return any(position.is_own for position in visible) or any(said.id in self._withdrawn for said in openings)
 
     def _list_positions(self, person: str) -> list[Contribution[Message]]:
         """Return all of a person's positions, including those that are hidden."""

@@ -15,7 +15,7 @@ from parley.rooms.submissions import (
     DeadlineChanged,
     DeadlinePassed,
     ListsReviewed,
-    PlanSubmitted,
+    ProposalSubmitted,
     Reopened,
     ServerWoke,
 )
@@ -48,7 +48,7 @@ def find_deadline(history: RoomHistory, woke_at: datetime | None = None) -> date
         return deadline
 
     # People get a day for whatever a planner last put to them, even if it has named an earlier meeting.
-    kinds = DeadlineChanged | PlanSubmitted | ListsReviewed
+    kinds = DeadlineChanged | ProposalSubmitted | ListsReviewed
     put_at = [stored.occurred_at for stored in history.submissions if isinstance(stored.event.submission, kinds)]
     return max(deadline, max([opened, *put_at]) + _LEAST_FOR_PLANNER)
 
@@ -56,7 +56,7 @@ def find_deadline(history: RoomHistory, woke_at: datetime | None = None) -> date
 def _find_usual_deadline(history: RoomHistory, opened: datetime, woke_at: datetime | None) -> datetime:
     """Return the planned deadline, moved for the latest proposal and its meetings, and for a server that was off."""
     config = history.get_config()
-    deadline = _find_planned_deadline(history, opened)
+    deadline = _find_intended_deadline(history, opened)
     reading_time = (deadline - opened) * _READING_SHARE
     options = config.question.options
 
@@ -81,7 +81,7 @@ def is_postponed_by(history: RoomHistory, woke_at: datetime) -> bool:
     return bool(deadline and later and later > deadline) and not is_closing(history)
 
 
-def _find_planned_deadline(history: RoomHistory, opened: datetime) -> datetime:
+def _find_intended_deadline(history: RoomHistory, opened: datetime) -> datetime:
     """Return the deadline that was chosen, or else the one that follows from the question's times.
 
     It moves by the room's time in the queue of passes, as if the question had been asked so much later.

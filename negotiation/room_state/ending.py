@@ -7,14 +7,14 @@ from negotiation.room_state.deadline import has_noted_deadline
 from negotiation.room_state.state import RoomHistory
 from parley.identity import is_sample
 from parley.rooms.config import CloseReason
-from parley.rooms.lessons import Lesson
+from parley.rooms.feedback import Feedback
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GroupSizeChanged, Left, Removed
 
 
 @dataclass(frozen=True)
 class RoundEnd:
-    """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `lessons`.
+    """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `feedback`.
 
     Attributes:
         answered: Who has answered in person.
@@ -24,7 +24,7 @@ class RoundEnd:
 
     result: Result
     closed_by: CloseReason | None = None
-    lessons: Sequence[Lesson] = ()
+    feedback: Sequence[Feedback] = ()
     answered: Collection[str] = ()
     agreed: Collection[str] = ()
     settled: Collection[str] = ()

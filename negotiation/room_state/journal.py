@@ -76,7 +76,7 @@ def build_submission_events(history: RoomHistory, submission: Submission, name: 
     admitted = admit_submission(history, submission)
 
     events: list[NewEvent] = []
-    if isinstance(submission, Left) and (history.conversation.contributions or not history.is_settled):
+    if isinstance(submission, Left) and (history.conversation.contributions or not history.is_up_to_date):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
 

@@ -25,8 +25,8 @@ from parley.rooms.submissions import (
     ListsReviewed,
     Objected,
     PassRequested,
-    PlanSubmitted,
     ProfileChanged,
+    ProposalSubmitted,
     Removed,
     Reopened,
     RoomAnswer,
@@ -173,7 +173,7 @@ def _has_voting_ended(history: RoomHistory) -> bool:
 
     The clock does not decide, since a room whose server has just woken has yet to postpone its deadline.
     """
-    is_closing = bool(history.list_since_closing(CloseRequested)) and not history.is_settled
+    is_closing = bool(history.list_since_closing(CloseRequested)) and not history.is_up_to_date
     return has_noted_deadline(history) or is_closing
 
 
@@ -201,7 +201,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission) -> list[Su
         case Agreed() | Vote() | LimitAnswered() | CloseRequested() | ListsReviewed():
             _refuse_if_final(history)
             return [Reopened(person=submission.person), submission]
-        case Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted():
+        case Objected() | RoomAnswer() | DeadlineChanged() | ProposalSubmitted():
             _refuse_if_final(history)
             raise RequestError("The question is closed.", 409, "Reopen it first. Any participant can.")
         case _:

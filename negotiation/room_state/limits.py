@@ -21,10 +21,10 @@ def correct_verdict(verdict: Verdict, answers: Iterable[LimitAnswered]) -> Verdi
     for answer in latest.values():
         # A person's no stands even if their twin has judged again, and no longer cites the limit.
         cited = {breach.evidence_id: breach for breach in (*verdict.vetoes, *verdict.doubts)}
-        settled = [cited.get(limit, Breach(evidence_id=limit)) for limit in answer.limits]
+        confirmed = [cited.get(limit, Breach(evidence_id=limit)) for limit in answer.limits]
         vetoes = [breach for breach in verdict.vetoes if breach.evidence_id not in answer.limits]
         doubts = [breach for breach in verdict.doubts if breach.evidence_id not in answer.limits]
-        verdict = replace(verdict, vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
+        verdict = replace(verdict, vetoes=vetoes if answer.is_possible else vetoes + confirmed, doubts=doubts)
     return verdict
 
 
@@ -64,11 +64,11 @@ def read_limit_answer(asked: Question, answer: str) -> LimitAnswered:
     )
 
 
-def list_pending(check: TwinVerdicts, verdicts: Iterable[Verdict]) -> Iterator[PendingCheck]:
+def list_pending(twin_verdicts: TwinVerdicts, verdicts: Iterable[Verdict]) -> Iterator[PendingCheck]:
     """Yield why what wins may not be possible for a person, given their twin's check and their `verdicts` on it."""
     if any(verdict.doubts for verdict in verdicts):
-        yield PendingCheck(kind="limit", person=check.person)
-    if check.has_unread:
-        yield PendingCheck(kind="unread", person=check.person)
-    if check.llm_failure:
-        yield PendingCheck(kind="absent", person=check.person)
+        yield PendingCheck(kind="limit", person=twin_verdicts.person)
+    if twin_verdicts.has_unread:
+        yield PendingCheck(kind="unread", person=twin_verdicts.person)
+    if twin_verdicts.llm_failure:
+        yield PendingCheck(kind="absent", person=twin_verdicts.person)

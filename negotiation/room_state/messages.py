@@ -39,11 +39,11 @@ def write_comment(
     history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
 ) -> Message:
     """Return a person's comment for a room. The caller checks for a seat. Raises RequestError (409)."""
-    standing = history.conversation.list_messages()
-    if replies_to is not None and all(message.id != replies_to for message in standing):
+    visible = history.conversation.list_messages()
+    if replies_to is not None and all(message.id != replies_to for message in visible):
         raise build_reply_error()
 
-    comments = [message for message in standing if message.person == person and message.kind == "comment"]
+    comments = [message for message in visible if message.person == person and message.kind == "comment"]
     latest = comments[-1] if comments else None
     return compose_message(history.get_config().question.room, person, text, replies_to, key, latest)
 

@@ -54,7 +54,7 @@ class VisibleRoom:
     def list_messages(self) -> list[PublicMessage]:
         """Return the conversation, oldest first. A withdrawn or hidden message leaves a placeholder."""
         listed = self._conversation.list_messages(with_withdrawn=True)
-        standing = {message.id for message in self._conversation.list_messages()}
+        visible = {message.id for message in self._conversation.list_messages()}
         withdrawals = {
             posted.content.id: posted.withdrawal for posted in self._conversation.messages if posted.withdrawal
         }
@@ -62,7 +62,7 @@ class VisibleRoom:
         conversation = []
         for message in filter(self._shows_message, listed):
             shown = self._publish(message)
-            if message.id not in standing:
+            if message.id not in visible:
                 shown = shown.remove_text(is_hidden=withdrawals[message.id].by_organiser)
             conversation.append(shown)
         return conversation

@@ -50,7 +50,7 @@ from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
     ListsReviewed,
-    PlanSubmitted,
+    ProposalSubmitted,
     Removed,
     Reopened,
     Submission,
@@ -71,7 +71,7 @@ class Round:
         first_event: The stream version at which it began.
         context: The project context, if this round read it.
         days: What code has listed for a poll's open dates, by the list's name.
-        checks: The latest verdicts of each twin, by person ID.
+        verdicts_by_person: The latest verdicts of each twin, by person ID.
         judged_at: The `input_version` of the round in which each of those was given.
         questions: What the round asked people, by question ID.
     """
@@ -81,7 +81,7 @@ class Round:
     first_event: int = 1
     context: ProjectContext | None = None
     days: Mapping[str, tuple[Option, ...]] = field(default_factory=dict)
-    checks: dict[str, TwinVerdicts] = field(default_factory=dict)
+    verdicts_by_person: dict[str, TwinVerdicts] = field(default_factory=dict)
     judged_at: dict[str, int] = field(default_factory=dict)
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
@@ -200,7 +200,7 @@ class RoomHistory:
         return result.waiting_for if result and self.status == "open" else None
 
     @property
-    def is_settled(self) -> bool:
+    def is_up_to_date(self) -> bool:
         """Whether the room has nothing to count: it is a draft, or its latest result covers all submissions."""
         return self.status == "draft" or (self.current.result is not None and not self.has_new_submissions)
 
@@ -214,7 +214,7 @@ class RoomHistory:
         """The step that the room is at: "understanding" for a draft, a debate, a first or later count, or "done"."""
         if self.status == "draft":
             return "understanding"
-        if self.is_settled:
+        if self.is_up_to_date:
             return "done"
 
         if self.get_config().has_debate:
@@ -307,7 +307,7 @@ class RoomHistory:
             match stored.event:
                 case ProposalMade(proposal=Proposal(resolution=resolution)):
                     ids += resolution.ends
-                case Submitted(submission=PlanSubmitted(ends=ends)):
+                case Submitted(submission=ProposalSubmitted(ends=ends)):
                     ids += ends
         return ids + [id for option in self.list_adopted() for id in option.ends]  # Its post may have been erased.
 
@@ -322,8 +322,8 @@ class RoomHistory:
             if posted.hidden_at:
                 lost.update(option.id for options in posted.content.proposed.values() for option in options)
         if lost:
-            standing = self.build_question(Round(self.current.number, self.version)).options
-            lost.difference_update(option.id for option in (*standing, *self.list_adopted()))
+            current = self.build_question(Round(self.current.number, self.version)).options
+            lost.difference_update(option.id for option in (*current, *self.list_adopted()))
         return lost | self._lost_later
 
     def find_question(self, id: str) -> Question | None:
@@ -334,8 +334,8 @@ class RoomHistory:
         """Return one person's or all unanswered questions from the latest complete round."""
         over = {*self.get_submissions().answered_questions, *self.list_hidden_questions()}
         seated = set(self.get_config().question.participants)
-        standing = (question for question in self.last_count.questions.values() if question.person in seated)
-        return [question for question in standing if person in (None, question.person) and question.id not in over]
+        current = (question for question in self.last_count.questions.values() if question.person in seated)
+        return [question for question in current if person in (None, question.person) and question.id not in over]
 
     def list_hidden_questions(self) -> set[str]:
         """Return the IDs of the questions that are hidden, or that quote a lost proposal or option."""
@@ -385,9 +385,9 @@ class RoomHistory:
             then.hidden_at = now.hidden_at
             then.withdrawal = now.withdrawal
 
-        standing = {message.id for message in later.conversation.list_messages()}
+        current = {message.id for message in later.conversation.list_messages()}
         for then in self.conversation.messages:
-            if then.content.id not in standing and not then.content.proposed:
+            if then.content.id not in current and not then.content.proposed:
                 then.hidden_at = then.hidden_at or later.version
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
@@ -433,9 +433,9 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
             round.context = context
         case OptionsAdded(options=options):
             round.days = options
-        case VerdictsGiven(check=check):
-            round.checks[check.person] = check
-            round.judged_at[check.person] = round.input_version
+        case VerdictsGiven(check=twin_verdicts):
+            round.verdicts_by_person[twin_verdicts.person] = twin_verdicts
+            round.judged_at[twin_verdicts.person] = round.input_version
         case PassStarted() | StepStarted() | NoteExtended() | ProposalMade() | PersonAsked() | PassEnded():
             pass  # `negotiation.debate.state` reads them
         case RoundFailed():
@@ -488,9 +488,16 @@ def _track_queue(history: RoomHistory, stored: StoredEvent) -> None:
 
 def _begin_round(last: Round, event: RoundStarted, first_event: int) -> Round:
     """Build a new round that takes over the last one's days and verdicts."""
-    checks = dict(last.checks)
+    verdicts_by_person = dict(last.verdicts_by_person)
     judged_at = dict(last.judged_at)
-    return Round(event.number, event.input_version, first_event, days=last.days, checks=checks, judged_at=judged_at)
+    return Round(
+        event.number,
+        event.input_version,
+        first_event,
+        days=last.days,
+        verdicts_by_person=verdicts_by_person,
+        judged_at=judged_at,
+    )
 
 
 def _add_options(question: RoomQuestion, added: Sequence[Mapping[str, Sequence[Option]]]) -> RoomQuestion:

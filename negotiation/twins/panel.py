@@ -32,7 +32,7 @@ from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.schedule import Interval, Period
 from parley.system.concurrency import BATCH_SIZE
@@ -96,8 +96,10 @@ class RoundContext:
         history = self.journal.history
         config = history.get_config(history.current)
         asked = config.question.with_ends(history.list_named_lines())
-        if plans := history.get_submissions(history.current).select(PlanSubmitted):  # Its title may say nothing.
-            asked = replace(asked, text=f"{asked.text} {plans[-1].text[:_TOPIC_CHARS]}")
+        if proposals := history.get_submissions(history.current).select(
+            ProposalSubmitted
+        ):  # Its title may say nothing.
+            asked = replace(asked, text=f"{asked.text} {proposals[-1].text[:_TOPIC_CHARS]}")
         return await load_briefing(self.project, replace(config, question=asked))
 
 
@@ -160,8 +162,8 @@ class Panel:
         await self._journal.write_answer(PositionWritten(opening=stored))
         if opening.guess and self._config.guessing and self._conversation.may_reply(person):
             await self.post(replace(opening.guess, replies_to=None), person, "guess")
-        standing = [said for said in self._conversation.list_messages() if said.is_opening and said.person == person]
-        return [said for said in standing if said not in heard]
+        current = [said for said in self._conversation.list_messages() if said.is_opening and said.person == person]
+        return [said for said in current if said not in heard]
 
     async def _read_proposed(self, position: Message, question: RoomQuestion) -> dict[str, Sequence[Option]]:
         """Return what a twin adds to the open lists of a poll, by their names, with the facts that the parser reads."""
@@ -206,32 +208,32 @@ class Panel:
             before: The verdicts that stand in that case. By default, the twin's latest.
         """
         asked = replace(question, messages=list_heard(self._history), briefing=self.briefing)
-        before = before or self._round.checks.get(person) or TwinVerdicts(person=person)
+        before = before or self._round.verdicts_by_person.get(person) or TwinVerdicts(person=person)
         response = await self.try_call(person, lambda twin: twin.judge(asked, draft))
         if response is None:
             ids = {option.id for option in draft.options}
-            standing = [verdict for verdict in before.verdicts if verdict.option in ids]
-            return ResponseToDraft(check=replace(before, verdicts=standing, llm_failure="failed"))
+            current = [verdict for verdict in before.verdicts if verdict.option in ids]
+            return ResponseToDraft(twin_verdicts=replace(before, verdicts=current, llm_failure="failed"))
 
         verdicts = []
         for option in draft.options:
-            verdict = replace(response.check.get_verdict(option.id), reason="")
-            if response.check.llm_failure:
+            verdict = replace(response.twin_verdicts.get_verdict(option.id), reason="")
+            if response.twin_verdicts.llm_failure:
                 verdict = _keep_findings(before.get_verdict(option.id), verdict)
             verdicts.append(verdict)
-        check = replace(response.check, person=person, verdicts=verdicts)  # It speaks for no other.
-        return replace(response, check=replace(check, plan_version=self.briefing.plan_version))
+        twin_verdicts = replace(response.twin_verdicts, person=person, verdicts=verdicts)  # It speaks for no other.
+        return replace(response, twin_verdicts=replace(twin_verdicts, plan_version=self.briefing.plan_version))
 
-    async def is_outdated(self, person: str, check: TwinVerdicts | None) -> bool:
+    async def is_outdated(self, person: str, twin_verdicts: TwinVerdicts | None) -> bool:
         """Return whether a twin's check may lack a hard limit, or a change of the plan.
 
         One that has failed makes the result provisional.
         """
-        if check is None or check.llm_failure:
-            return check is None
-        if check.plan_version < self.briefing.plan_version:
+        if twin_verdicts is None or twin_verdicts.llm_failure:
+            return twin_verdicts is None
+        if twin_verdicts.plan_version < self.briefing.plan_version:
             return True
-        return await self.try_call(person, lambda twin: twin.digest_limits()) != check.limits_version
+        return await self.try_call(person, lambda twin: twin.compute_limits_version()) != twin_verdicts.limits_version
 
     async def collect_busy_times(self, period: Period, ends: Sequence[str] = ()) -> dict[str, list[Interval]]:
         """Return by person ID when those who must attend are certainly not free, as far as their twins answer.

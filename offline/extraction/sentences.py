@@ -49,14 +49,14 @@ def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
     if len({limit.scope == Scope() for limit in limits}) > 1:
         return Reading()  # The scope of one limit may be meant for the other too.
 
-    standing = list(_select_standing(parts, context))
+    unambiguous = list(_select_unambiguous(parts, context))
     if remarks.has_laughter(sentence) or not all(part.findings for part in parts):
         # Only a sentence that is wholly understood ends a hard limit. Any remark may be a hedge: "I hope".
-        standing = [finding for finding in standing if not (finding.denied and finding.value.is_hard)]
+        unambiguous = [finding for finding in unambiguous if not (finding.denied and finding.value.is_hard)]
 
     has_opinion = any(isinstance(finding.value, Opinion) for finding in stated)
-    is_whole = standing == stated and all(part.findings for part in parts) and not has_opinion
-    return Reading(_drop_implied_diets(standing), is_whole)
+    is_whole = unambiguous == stated and all(part.findings for part in parts) and not has_opinion
+    return Reading(_drop_implied_diets(unambiguous), is_whole)
 
 
 def _read_parts(sentence: str, context: ExtractionContext) -> list[_Part]:
@@ -148,7 +148,7 @@ def _is_aside(clause: Clause) -> bool:
     return is_lead_in(clause.text) or bool(command and command.is_bare_forget)
 
 
-def _select_standing(parts: Sequence[_Part], context: ExtractionContext) -> Iterator[Finding]:
+def _select_unambiguous(parts: Sequence[_Part], context: ExtractionContext) -> Iterator[Finding]:
     """Yield the findings whose meaning no other part of the sentence could change."""
     before: Clause | None = None
     for index, (clause, findings) in enumerate(parts):

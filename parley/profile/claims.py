@@ -83,13 +83,13 @@ def list_untrue(profile: Profile) -> list[ProfileEntry]:
     return [entry for entry in list_outdated(profile) if not entry.is_ending or is_resumed(entry)]
 
 
-def list_standing(profile: Profile) -> list[ProfileEntry]:
+def list_valid_entries(profile: Profile) -> list[ProfileEntry]:
     """Return the current entries, and earlier statements of the same claims that add to them, oldest first.
 
     Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
     the person's own edit does.
     """
-    standing: list[ProfileEntry] = []
+    valid: list[ProfileEntry] = []
     holders: dict[str, ProfileEntry] = {}  # the current entry that stands for each, by ID
     following: dict[str, str] = {}  # the ID of the next entry with each key
     for entry in reversed(profile.entries):
@@ -97,13 +97,13 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
         holder = holders.get(entry.ended_by or "") if is_repeated_next else None
         following[entry.key] = entry.id
         if entry.superseded_at is None:
-            standing.append(entry)
+            valid.append(entry)
             holders[entry.id] = entry
         elif holder and not (entry.valid_until or (holder.origin == "form" and holder.key == entry.key)):
             holders[entry.id] = holder
             if _adds_to(entry, holder):
-                standing.append(entry)
-    return standing[::-1]
+                valid.append(entry)
+    return valid[::-1]
 
 
 def _adds_to(entry: Statement, later: Statement) -> bool:

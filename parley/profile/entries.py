@@ -439,8 +439,8 @@ class Profile(Value):
     @cached_property
     def precedents(self) -> dict[str, OwnChoice]:
         """The current choices and votes by journal ID, oldest first, without answers about limits."""
-        standing = {id: choice for id, choice in self.decisions.items() if choice.valid_until is None}
-        return {id: choice for id, choice in standing.items() if choice.answer is None}
+        current = {id: choice for id, choice in self.decisions.items() if choice.valid_until is None}
+        return {id: choice for id, choice in current.items() if choice.answer is None}
 
     @override
     def __getstate__(self) -> dict[str, Any]:

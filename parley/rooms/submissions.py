@@ -74,7 +74,7 @@ class WordsConfided(Value):
     replies_to: str | None = None
 
 
-class PlanSubmitted(Value):
+class ProposalSubmitted(Value):
     """A planner's proposal, or its next version.
 
     Attributes:
@@ -303,7 +303,7 @@ type Submission = Annotated[
     | Agreed
     | Objected
     | WordsConfided
-    | PlanSubmitted
+    | ProposalSubmitted
     | Annotated[LeftToTwin | QuestionAnswered | GuessAnswered | LimitAnswered, Field(discriminator="about")]
     | Message
     | Withdrawal

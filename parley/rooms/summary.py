@@ -71,7 +71,7 @@ class Closing(Value):
         return {n: meeting for n, meeting in numbered if meeting in own and person not in self.absent.get(n, ())}
 
 
-class Standing(Value):
+class ShortSummary(Value):
     """Where a room stands. It has no count of an open secret poll, and only its `decision` can be withdrawn.
 
     Attributes:
@@ -117,7 +117,7 @@ class Standing(Value):
     best_attended: tuple[Attendance, ...]
 
 
-class Summary(Standing):
+class Summary(ShortSummary):
     """Where a room stands, and what it has decided.
 
     Attributes:

@@ -135,12 +135,12 @@ class WorkLimits(Value):
 class TwinVerdicts(Value):
     """One twin's verdicts on a set of options, with markers of what the twin knew when it judged.
 
-    A room stores this object, in fields and variables named `check`, and uses the markers to tell when it must ask the
+    A room stores this object, as `VerdictsGiven.check`, and uses the markers to tell when it must ask the
     twin again. The room's copy has IDs, numbers and hashes, but none of the person's words.
 
     Attributes:
         workload: How much work the person can take on. Set only if an option has an unassigned task.
-        limits_version: The result of `Representative.digest_limits` just before judging. If that hash has changed,
+        limits_version: The result of `Representative.compute_limits_version` just before judging. If that hash has changed,
             the room asks for new verdicts before it closes.
         limits_digest: A hash of the limits that the person has stated, without appointments. If it differs from the
             hash stored with the twin's opening statement, the twin's confidential note to the mediator is out of date.
@@ -213,7 +213,7 @@ class ResponseToDraft(Value):
     """A twin's response to a request to judge options: its verdicts, the lines that it rejects, and why it objects.
 
     Attributes:
-        check: The twin's verdict on each option.
+        twin_verdicts: The twin's verdict on each option.
         struck: The numbers of the lines that misstate or expose the twin's person, and must not be published. Numbering
             starts at 1 with the lines of the options, and continues through the proposal's explanation and the
             mediator's private questions (`DraftToJudge.words`).
@@ -222,6 +222,6 @@ class ResponseToDraft(Value):
             `is_safety_rule` without its person's name.
     """
 
-    check: TwinVerdicts
+    twin_verdicts: TwinVerdicts
     struck: tuple[int, ...] = ()
     entries: tuple[Source, ...] = ()

@@ -197,16 +197,16 @@ class Batcher[Item, Result]:
         try:
             results = await self._run([item for item, _ in batch])
             for (_, future), result in zip(batch, results, strict=True):
-                _settle(future, result)
+                _resolve_future(future, result)
         except Exception as error:  # noqa: BLE001  It is raised to the callers.
             for _, future in batch:
-                _settle(future, error)
+                _resolve_future(future, error)
         finally:
             for _, future in batch:
                 future.cancel()
 
 
-def _settle[Result](future: asyncio.Future[Result], result: Result | BaseException) -> None:
+def _resolve_future[Result](future: asyncio.Future[Result], result: Result | BaseException) -> None:
     """Complete a future with a result or an exception, unless it is done already."""
     if future.done():
         return

@@ -116,8 +116,8 @@ async def _run_rattler(action: str, folder: Path, specs: list[str]) -> None:
         for spec in specs:
             [builds] = await gateway.query([_CHANNEL], ["noarch"], [spec], recursive=False)
             record = max(builds, key=lambda build: build.build_number)
-            digest, _ = await download_and_extract(client, record.url, folder, record.sha256)
-            if digest != record.sha256:
+            content_hash, _ = await download_and_extract(client, record.url, folder, record.sha256)
+            if content_hash != record.sha256:
                 raise DownloadError(f"{record.file_name} does not match its checksum")
 
 

@@ -5,9 +5,9 @@ from typing import override
 from actors.advising.choices import record_choice
 from actors.advising.text import describe_advice, summarise_advice
 from parley.rooms.recommendations import RecommendationRecord
+from scenarios.library.in_memory.twin import InMemoryTwin
 from scenarios.library.problems import explain_bad_input
 from scenarios.library.runtime import run_blocking
-from scenarios.library.volatile.twin import VolatileTwin
 
 
 class Recommendation:
@@ -19,7 +19,7 @@ class Recommendation:
         record: The same in full, with the twin's verdict on each option.
     """
 
-    def __init__(self, twin: VolatileTwin, record: RecommendationRecord) -> None:
+    def __init__(self, twin: InMemoryTwin, record: RecommendationRecord) -> None:
         self._twin = twin
         self.record = record
         self.best = record.recommended.option.label if record.recommended else None

@@ -31,9 +31,9 @@ from parley.profile.lines import add_date, sort_by_date
 from parley.records import Value
 from parley.rooms.debate import Source
 from parley.schedule import load_zone
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.prompts import TURN_PROMPT
 from scenarios.library.runtime import start_work
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 
 NOTHING_TO_ADD = "I have nothing to add."
 """Said by a twin that does not know, and by one that may not say. Some providers reject an empty message."""
@@ -63,7 +63,7 @@ class _State(Value):
 class TwinAgent(BaseChatAgent):
     """Speaks for one person in any AutoGen team. Get one from `Twin.as_agent`."""
 
-    def __init__(self, core: VolatileTwin, name: str | None, description: str | None) -> None:
+    def __init__(self, core: InMemoryTwin, name: str | None, description: str | None) -> None:
         person = core.person
         super().__init__(name or _derive_name(person), description or f"Speaks for {person.name}, as their twin.")
         self._core = core

@@ -17,7 +17,7 @@ from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
-from negotiation.questions.job import LlmParser, PlanParser
+from negotiation.questions.job import LlmParser, PlannerProposalParser
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.reader import Reader
@@ -35,12 +35,12 @@ from parley.ports import ChatModel
 from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess
-from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, PlanSubmitted, ProfileChanged
+from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, ProfileChanged, ProposalSubmitted
 from parley.settings import Settings
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
+from scenarios.library.in_memory.twin import InMemoryTwin, build_learner
 from scenarios.library.problems import warn
 from scenarios.library.runtime import build_model, cache_responses
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
-from scenarios.library.volatile.twin import VolatileTwin, build_learner
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
 _UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a verdict may be missing."
@@ -66,14 +66,14 @@ class _Project:
 class _InputClock:
     """Dates a room's input after all that its people have told their twins, even if the clock has stopped."""
 
-    def __init__(self, twins: Sequence[VolatileTwin]) -> None:
+    def __init__(self, twins: Sequence[InMemoryTwin]) -> None:
         self._twins = twins
 
     def now(self) -> datetime:
         return max(next_timestamp(twin.clock, twin.spoke_at) for twin in self._twins)
 
 
-class VolatileRoomHost:
+class InMemoryRoomHost:
     """One room of these twins. Call `open` first. Its methods raise `RequestError` and `LlmError`.
 
     Args:
@@ -86,7 +86,7 @@ class VolatileRoomHost:
 
     def __init__(
         self,
-        twins: Sequence[VolatileTwin],
+        twins: Sequence[InMemoryTwin],
         settings: Settings,
         model: ChatModel | None = None,
         mediator: Mediator | None = None,
@@ -100,8 +100,8 @@ class VolatileRoomHost:
         self._parser = LlmParser(self._model) if self._model else fallback.build_parser()
         self._responses: dict[str, str] = {}
 
-        self._leases = VolatileLeases()
-        self._journal = VolatileJournal(settings.clock, self._leases)
+        self._leases = InMemoryLeases()
+        self._journal = InMemoryJournal(settings.clock, self._leases)
         self._learner = build_learner(self._journal, twins)
         self._rooms = Rooms(
             self._journal,
@@ -111,31 +111,33 @@ class VolatileRoomHost:
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
 
-    async def open(self, request: RoomRequest, context: str, plan: PlanSubmitted | None = None) -> RoomView:
-        """Open the room, and let the twins debate, vote, or check a planner's `plan`.
+    async def open(
+        self, request: RoomRequest, context: str, planner_proposal: ProposalSubmitted | None = None
+    ) -> RoomView:
+        """Open the room, and let the twins debate, vote, or check a planner's `planner_proposal`.
 
         Only a plan, or a room that waits for people, is joined to the twins' journals. Any other teaches and books
         nothing.
         """
-        config = await self._configure(request, context, is_plan=plan is not None)
+        config = await self._configure(request, context, is_plan=planner_proposal is not None)
         if config.wait_for_people or config.is_plan:
             for uid, twin in self._twins.items():
                 self._journal.attach(twin.journal.share(twin_address(uid)))
                 twin.journal.attach(self._journal.share(room_address(self._id)))
 
-        await self._rooms.open(config, plan=plan)
+        await self._rooms.open(config, planner_proposal=planner_proposal)
         return await self.refresh()
 
     async def submit(self, *commands: Command) -> RoomView:
         """Submit commands to the room as it stands now, and count them together."""
         async with self._lock:
-            await self._settle()
+            await self._run_until_idle()
             for command in commands:
                 receipt = await self._rooms.submit(self._id, command)
                 if isinstance(command, PostComment | StatePosition | Object | AnswerQuestion) and receipt.at:
                     author = self._twins[command.person]  # What they say next must outrank these words.
                     author.spoke_at = max(author.tick(), receipt.at)
-            return await self._settle()
+            return await self._run_until_idle()
 
     async def consult_and_close(self, ask: AskPerson) -> RoomView:
         """Put the private questions of a room that waits for people to `ask`, and then close it as its organiser.
@@ -175,7 +177,7 @@ class VolatileRoomHost:
     async def refresh(self) -> RoomView:
         """Count whatever is new, and return the room."""
         async with self._lock:
-            return await self._settle()
+            return await self._run_until_idle()
 
     async def view(self, person: str | None = None) -> RoomView:
         """Return the room as of its last count, as its organiser or the `person` with this ID sees it."""
@@ -201,12 +203,12 @@ class VolatileRoomHost:
             model=settings.llm_name,
         )
 
-        parser = PlanParser() if is_plan else self._parser
+        parser = PlannerProposalParser() if is_plan else self._parser
         with collect_costs(self.costs):
             parsed = await parser.parse(make_parse_request(request, environment))
         return replace(build_room_config(request, environment, parsed), is_plan=is_plan, paired_draws=True)
 
-    async def _settle(self) -> RoomView:
+    async def _run_until_idle(self) -> RoomView:
         """Let the twins read what their people have said, run the room until it has counted all, and return it."""
         for twin in self._twins.values():
             await twin.read_waiting()

@@ -25,14 +25,14 @@ from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess, RecordSection
 from parley.rooms.public_debate import ImpossibleLine, ProposalCard, ShownProposal
 from parley.rooms.requests import ListRequest
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, ProposalSubmitted, Reopened
 from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
-from scenarios.library.host import AskPerson, VolatileRoomHost
+from scenarios.library.host import AskPerson, InMemoryRoomHost
+from scenarios.library.in_memory.twin import PROJECT
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
 from scenarios.library.twin import Twin
-from scenarios.library.volatile.twin import PROJECT
 
 type Ask = Callable[[Twin, Question], str | None]
 
@@ -167,7 +167,7 @@ class Room:
             if plan is None:
                 run_blocking(self._host.open(replace(request, expected=len(twins)), context))
             else:
-                run_blocking(self._host.open(request, context, PlanSubmitted(title=question, text=plan)))
+                run_blocking(self._host.open(request, context, ProposalSubmitted(title=question, text=plan)))
 
     @property
     def decision(self) -> Decision:
@@ -291,12 +291,12 @@ class Room:
 
     def revise(self, text: str, *, title: str | None = None) -> None:
         """Replace a plan's text, and have the twins check it again."""
-        plan = self._require_plan()
-        self._submit(PlanSubmitted(title=title or plan.title, text=text))
+        planner_proposal = self._require_planner_proposal()
+        self._submit(ProposalSubmitted(title=title or planner_proposal.title, text=text))
 
     def put_to_people(self) -> None:
         """Let people agree or object to a plan. The room then closes once everybody is for it."""
-        self._require_plan()
+        self._require_planner_proposal()
         self._submit(DeadlineChanged(closes_at=self._twins[0].core.clock.now() + DEFAULT_WAIT))
 
     def close(self) -> Decision:
@@ -331,11 +331,11 @@ class Room:
         debate = run_blocking(self._host.view()).build_state().debate
         return debate.proposal.id if debate and debate.proposal else ""
 
-    def _require_plan(self) -> PlanSubmitted:
-        plan = Debate(self._read_history()).plan
-        if plan is None:
+    def _require_planner_proposal(self) -> ProposalSubmitted:
+        planner_proposal = Debate(self._read_history()).planner_proposal
+        if planner_proposal is None:
             raise ValueError("This room has no plan. Open one with `Room(title, twins, plan=text)`.")
-        return plan
+        return planner_proposal
 
     def _refresh(self) -> RoomView:
         return run_blocking(self._host.refresh())
@@ -349,8 +349,8 @@ class Room:
             return run_blocking(self._host.submit(command))
 
 
-def _build_host(twins: Sequence[Twin]) -> VolatileRoomHost:
-    return VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
+def _build_host(twins: Sequence[Twin]) -> InMemoryRoomHost:
+    return InMemoryRoomHost([twin.core for twin in twins], twins[0].settings)
 
 
 def _adapt_callback(ask: Ask, twins: Sequence[Twin]) -> AskPerson:
@@ -404,7 +404,7 @@ def _check_twins(twins: Sequence[Twin]) -> None:
         raise ValueError("Give each twin once, and each a name of its own.")
 
 
-def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
+def build_decision(host: InMemoryRoomHost, view: RoomView) -> Decision:
     """Present a room as its organiser reads it, and add the sealed verdicts."""
     state = view.build_state()
     history = run_blocking(host.read_history())

@@ -33,12 +33,12 @@ from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.library.advice import Recommendation
+from scenarios.library.in_memory.erasure import drop_erased, erase_for_saving
+from scenarios.library.in_memory.importing import GivenFile, ImportReport
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
-from scenarios.library.volatile.erasure import drop_erased, erase_for_saving
-from scenarios.library.volatile.importing import GivenFile, ImportReport
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 
 if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent
@@ -128,7 +128,7 @@ class Twin:
 
         self.model = build_model(self.settings, model)
         author, embedder = Author(**dict(person)), load_embedder(self.settings)
-        self.core = VolatileTwin(author, embedder, self.settings.clock, self.model, rooms=self.settings.room)
+        self.core = InMemoryTwin(author, embedder, self.settings.clock, self.model, rooms=self.settings.room)
         run_blocking(self.core.activate())
         if sources:
             self.learn(*sources)

@@ -43,7 +43,7 @@ class Delegate:
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
         """Look up each option by its label."""
         return ResponseToDraft(
-            check=TwinVerdicts(person=self.person, verdicts=tuple(map(self._judge_option, draft.options)))
+            twin_verdicts=TwinVerdicts(person=self.person, verdicts=tuple(map(self._judge_option, draft.options)))
         )
 
     async def write_objection(
@@ -56,7 +56,7 @@ class Delegate:
         """Return no times."""
         return []
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         """Return "", because its limits never change."""
         return ""
 

@@ -51,11 +51,11 @@ class TwinPolicy:
         response = await self.twin.judge(question, draft)
         list_names = {option.id: listed.name for listed in question.lists for option in listed.options}
         by_list: dict[str | None, list[Verdict]] = {}
-        for verdict in response.check.verdicts:
+        for verdict in response.twin_verdicts.verdicts:
             by_list.setdefault(list_names.get(verdict.option), []).append(verdict)
 
         reported = [verdict for honest in by_list.values() for verdict in self.report(honest)]
-        return replace(response, check=replace(response.check, verdicts=reported))
+        return replace(response, twin_verdicts=replace(response.twin_verdicts, verdicts=reported))
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -67,9 +67,9 @@ class TwinPolicy:
         """Return when the person is not free on these days."""
         return await self.twin.list_busy_times(question, period)
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         """Return the honest twin's hash of its person's limits."""
-        return await self.twin.digest_limits()
+        return await self.twin.compute_limits_version()
 
 
 def get_score(verdict: Verdict) -> float:

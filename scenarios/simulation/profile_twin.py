@@ -31,7 +31,7 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from parley.schedule import Interval, Period
-from scenarios.library.volatile.index import VolatileIndex
+from scenarios.library.in_memory.index import InMemoryIndex
 from scenarios.simulation.room import build_stored_event
 
 
@@ -94,7 +94,7 @@ class ProfileTwin:
 
     async def _load_namespace(self) -> Namespace:
         """Build the person's searchable memories from the journal."""
-        index = VolatileIndex()
+        index = InMemoryIndex()
         await index.write(self.person, build_memories(self.person, self._journal.values()))
         return Namespace(self.person, index, cast(MemoryStore, _NoVectors()), cast(Embedder, _NoVectors()))
 
@@ -125,6 +125,6 @@ class ProfileTwin:
         """Return when the person is not free on these days."""
         return list_busy_times(self._build_policy(question=question).profile, question, period)
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         """Return "", because its limits never change."""
         return ""

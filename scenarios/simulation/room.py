@@ -36,7 +36,7 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
 from parley.rooms.verdicts import TwinVerdicts
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
 _MAX_EVENTS = 1_000_000
@@ -74,7 +74,7 @@ class RoomRun:
     @property
     def checks(self) -> dict[str, TwinVerdicts]:
         """Each twin's latest verdicts in a poll, by person."""
-        return self.history.current.checks
+        return self.history.current.verdicts_by_person
 
     @property
     def picks(self) -> list[str]:
@@ -84,8 +84,8 @@ class RoomRun:
     @property
     def llm_failures(self) -> int:
         """The number of positions and checks for which the LLM gave no usable answer."""
-        checks = [given.check for given in select_events(self.events, VerdictsGiven)]
-        answers = [*self.history.conversation.openings.values(), *checks]
+        all_verdicts = [given.check for given in select_events(self.events, VerdictsGiven)]
+        answers = [*self.history.conversation.openings.values(), *all_verdicts]
         return sum(answer.llm_failure is not None for answer in answers)
 
 
@@ -156,8 +156,8 @@ async def simulate_room(
     participants = {twin.person: twin for twin in people if twin.person not in absent}
 
     clock = FixedClock(now)
-    leases = VolatileLeases()
-    journal = VolatileJournal(clock, leases)
+    leases = InMemoryLeases()
+    journal = InMemoryJournal(clock, leases)
     rooms = Rooms(journal, clock)
 
     async def run() -> RoomRun:

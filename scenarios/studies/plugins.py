@@ -174,10 +174,10 @@ def hash_source(source: Path) -> str:
     Raises:
         PluginError: It has changed since the first call, so this process would run old code under the new hash.
     """
-    digest = sha256(b"\0".join(file.read_bytes() for file in _list_files(source))).hexdigest()
-    if _first_hashes.setdefault(source, digest) != digest:
+    content_hash = sha256(b"\0".join(file.read_bytes() for file in _list_files(source))).hexdigest()
+    if _first_hashes.setdefault(source, content_hash) != content_hash:
         raise PluginError(f"{source} has changed since it was imported. Restart Python.")
-    return digest
+    return content_hash
 
 
 def _get_top_level(path: str) -> str:

@@ -7,9 +7,9 @@ from pydantic import ConfigDict, Field, field_validator
 
 from parley.identity import ProjectId
 from parley.rooms.config import shorten_title
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from serving.api.operation import operation, route
-from serving.api.plans import PlanIn, open_plan
+from serving.api.plans import PlanIn, open_planner_room
 from serving.api.reports import RoomReport, get_room
 from serving.api.rooms import WaitSeconds
 from serving.api.schema import FreeText, Schema, ShortText
@@ -43,7 +43,7 @@ class _Proposal(PlanIn):
     diff: str
 
     @override
-    def to_submission(self) -> PlanSubmitted:
+    def to_submission(self) -> ProposalSubmitted:
         return replace(super().to_submission(), diff=self.diff)
 
 
@@ -59,5 +59,5 @@ async def request_approval(
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     proposal = _Proposal(project=body.project, title=shorten_title(body.intention), text=body.intention, diff=body.diff)
-    config = await open_plan(proposal, services, access, idempotency_key)
+    config = await open_planner_room(proposal, services, access, idempotency_key)
     return await get_room(services, access, config.question.room, wait_s=wait_s)

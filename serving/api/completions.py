@@ -363,14 +363,14 @@ async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, serv
     learned something since.
     """
     journal = services.adapters.journal
-    digest = digest_user_messages(body.messages)
+    content_hash = hash_user_messages(body.messages)
     for last in await journal.read_turns(uid, session_id, 1):
         last_id = last.event.message_id
-        if last_id.startswith(digest) and services.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
+        if last_id.startswith(content_hash) and services.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
             since = await journal.read(twin_address(uid), after=last.version)
             if last.event.role != "twin" or all(isinstance(stored.event, EntitiesFound) for stored in since):
                 return last_id
-    return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"
+    return f"{content_hash}-{hash_history(body.messages)}-{await journal.head(twin_address(uid))}"
 
 
 def strip_client_context(text: str) -> str:
@@ -404,14 +404,14 @@ def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str 
     return json.dumps({"title": title, **_TASK_RESULTS}, ensure_ascii=False)
 
 
-def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
+def hash_user_messages(messages: Sequence[CompletionMessage]) -> str:
     """Hash what the user has written so far. A message's ID starts with this."""
     # Open WebUI adds the documents to whichever message is the last, so they are no part of its identity.
     typed = [strip_client_context(message.text) for message in messages if message.role == "user"]
     return derive_id("chat", *typed).hex
 
 
-def digest_history(messages: Sequence[CompletionMessage]) -> str:
+def hash_history(messages: Sequence[CompletionMessage]) -> str:
     """Hash the conversation before the last message. A message's ID contains this."""
     return derive_id("history", *(message.text for message in messages[:-1] if message.role != "system")).hex[:16]
 
@@ -430,12 +430,12 @@ async def find_replaced_events(
     journal = services.adapters.journal
     turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
     sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
-    previous = digest_user_messages(messages[:-1])
-    current = digest_user_messages(messages)
+    previous = hash_user_messages(messages[:-1])
+    current = hash_user_messages(messages)
     if not any(message_id.startswith(previous) for message_id in sent):
         return []
 
-    history = digest_history(messages)
+    history = hash_history(messages)
     replaced = {}
     for message_id, turn in sent.items():
         if history in message_id and not message_id.startswith(current):

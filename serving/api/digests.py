@@ -13,7 +13,7 @@ from parley.identity import new_transaction, twin_address
 from parley.plan import Decision
 from parley.profile.decisions import Review
 from parley.rooms.debate import DisclosureChange
-from parley.rooms.lessons import ReviewLesson
+from parley.rooms.feedback import ReviewFeedback
 from serving.api.operation import operation, route
 from serving.api.project_plan import Member, identify_member
 from serving.api.schema import Schema, Uid
@@ -54,8 +54,8 @@ async def teach_review(decision: Decision, person: str, answer: Review, services
     journal = services.adapters.journal
     sure = await load_sureness(journal, decision.room_id, person)
     wording = "\n".join(line.text for line in decision.lines)
-    lesson = ReviewLesson(person, decision.room_id, decision.title, wording, answer, sure)
-    await journal.append(await services.learner.build_events(lesson), new_transaction())
+    feedback = ReviewFeedback(person, decision.room_id, decision.title, wording, answer, sure)
+    await journal.append(await services.learner.build_events(feedback), new_transaction())
     if answer == "objected":
         await _stop_after_objections(person, services)
 

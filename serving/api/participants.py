@@ -44,7 +44,7 @@ class OwnBallot(Schema):
         return [row.option.id for row in self.rows]
 
     @property
-    def digest(self) -> str:
+    def fingerprint(self) -> str:
         """A short hash of its options."""
         return derive_id("ballot", *self.option_ids).hex[:8]
 

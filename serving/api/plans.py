@@ -7,12 +7,12 @@ from typing import ClassVar, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
-from negotiation.questions.job import PlanParser
+from negotiation.questions.job import PlannerProposalParser
 from parley.attributes import Price
 from parley.errors import RequestError
 from parley.identity import ProjectId, Title
 from parley.rooms.config import DEFAULT_WAIT, RoomConfig, check_deadline, name_room
-from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
+from parley.rooms.submissions import DeadlineChanged, ProposalSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
 from serving.api.planner_checks import require_check
@@ -75,10 +75,10 @@ class PlanTextIn(Schema):
             raise ValueError("give the proposal's `text`, or its `items`")
         return self
 
-    def to_submission(self) -> PlanSubmitted:
+    def to_submission(self) -> ProposalSubmitted:
         """Return it as one text."""
         lines = [self.text.strip(), *(f"- {item.describe()}" for item in self.items)]
-        return PlanSubmitted(title=self.title, text="\n".join(lines).strip(), ends=tuple(self.ends))
+        return ProposalSubmitted(title=self.title, text="\n".join(lines).strip(), ends=tuple(self.ends))
 
 
 class PlanIn(PlanTextIn):
@@ -109,18 +109,18 @@ async def submit_plan(services: Services, access: Access, body: PlanIn, idempote
     GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    return present_opened(await open_plan(body, services, access, idempotency_key))
+    return present_opened(await open_planner_room(body, services, access, idempotency_key))
 
 
-async def open_plan(body: PlanIn, services: Services, access: Access, key: str | None) -> RoomConfig:
+async def open_planner_room(body: PlanIn, services: Services, access: Access, key: str | None) -> RoomConfig:
     """Open the room of a planner's proposal, once per idempotency `key`. Raises RequestError (400, 404, 409, 422)."""
     if services.adapters.model is None:
         advice = "Open a poll on its points instead: POST /rooms."
         raise RequestError("Checking a proposal needs an LLM, and this server has none.", 409, advice)
 
-    plan = body.to_submission()
-    configure = partial(_configure_plan, body, services, access)
-    return await create_room(body, configure, services, access, key, plan=plan)
+    planner_proposal = body.to_submission()
+    configure = partial(_configure_planner_room, body, services, access)
+    return await create_room(body, configure, services, access, key, planner_proposal=planner_proposal)
 
 
 @route("PUT /rooms/{id}/plan", status=202, errors=[404, 409], core=True)
@@ -160,13 +160,13 @@ async def put_plan_to_people(
     return SubmissionOut(id=receipt.id)
 
 
-async def _configure_plan(body: PlanIn, services: Services, access: Access, room: str) -> RoomConfig:
+async def _configure_planner_room(body: PlanIn, services: Services, access: Access, room: str) -> RoomConfig:
     """Build the configuration of a planner's room, under the ID `room`. Raises RequestError (400, 404, 409, 422)."""
     people = (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
     await require_endable(body.project, body.ends, people, services)
     request = replace(request, mode="debate", timezone=await find_zone(access.caller.person, services))
-    config = await configure_room(room, request, PlanParser(), services)
+    config = await configure_room(room, request, PlannerProposalParser(), services)
     by_planner = body.project in access.caller.plans
     return replace(
         config,

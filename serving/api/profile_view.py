@@ -24,7 +24,7 @@ from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
 from parley.profile.categories import EntryCategory
-from parley.profile.claims import identify_view, list_standing, restore_reasons
+from parley.profile.claims import identify_view, list_valid_entries, restore_reasons
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import EntryOrigin, Profile
 from parley.profile.values import ProfileValue
@@ -162,8 +162,10 @@ def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
 
     Entries that their person said not to use are left out.
     """
-    standing = [entry for entry in reversed(list_standing(profile)) if entry.audience == audience and not entry.unused]
-    return [Source(id=entry.id, text=entry.wording) for entry in standing]
+    valid = [
+        entry for entry in reversed(list_valid_entries(profile)) if entry.audience == audience and not entry.unused
+    ]
+    return [Source(id=entry.id, text=entry.wording) for entry in valid]
 
 
 def _present_choice(id: str, decision: OwnChoice) -> ProfileEntryOut:

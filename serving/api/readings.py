@@ -47,5 +47,5 @@ class ReusingParser(QuestionParser):
 
     def _build_cipher(self, request: ParseRequest) -> Fernet:
         """Derive a cipher from all that the LLM reads, so that no other request can open the reading."""
-        digest = derive_id("reading", request.today, request.model_dump_json(exclude={"asked_at"}))
-        return build_cipher(self._settings, f"reading {digest}")
+        content_hash = derive_id("reading", request.today, request.model_dump_json(exclude={"asked_at"}))
+        return build_cipher(self._settings, f"reading {content_hash}")

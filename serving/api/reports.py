@@ -280,7 +280,7 @@ def _report_ballot(ballot: OwnBallot) -> ReportedBallot:
         label = row.option.label
         caution = warning if row.in_doubt else ""
         options.append(ReportedOption(option=label, answer=row.answer, twin_suggests=row.suggested, caution=caution))
-    return ReportedBallot(options=tuple(options), notice=ballot.notice, id=ballot.digest)
+    return ReportedBallot(options=tuple(options), notice=ballot.notice, id=ballot.fingerprint)
 
 
 def describe_votes(state: RoomState) -> Iterator[str]:

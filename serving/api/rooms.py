@@ -37,7 +37,7 @@ from parley.rooms.public_debate import EndedLine, OwnAnswer
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
@@ -371,7 +371,7 @@ async def create_room(
     access: Access,
     key: str | None,
     follows: str | None = None,
-    plan: PlanSubmitted | None = None,
+    planner_proposal: ProposalSubmitted | None = None,
 ) -> RoomConfig:
     """Store and start a room, once per idempotency key and body, and return its configuration.
 
@@ -380,7 +380,7 @@ async def create_room(
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
         key: The idempotency key. None always opens a new room.
         follows: The ID of the room whose people are asked again, if any.
-        plan: The planner's first text, if the room reviews a plan.
+        planner_proposal: The planner's first text, if the room reviews a plan.
     """
     room = derive_room_id(body, access, key)
     transaction = new_transaction()
@@ -402,7 +402,7 @@ async def create_room(
             config = await _open_follow_up(config, follows, services, access, transaction)
         else:
             commit = partial(services.adapters.journal.append, transaction_id=transaction)
-            config = await services.rooms.open(config, plan=plan, commit=commit)
+            config = await services.rooms.open(config, planner_proposal=planner_proposal, commit=commit)
         await seat_latecomers(room, services)  # Somebody may have joined while the question was read.
         return config
 
@@ -484,7 +484,7 @@ async def get_room_details(
             challengeable = await list_challengeable(plan, state.project, view.reader.person, services)
             state.follow_up.may_challenge = id in challengeable
             state.follow_up.challenged_in = decision.challenged_in
-    if not view.is_settled:
+    if not view.is_up_to_date:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
         activity = _STEPS[state.debate.step] if state.debate else _PROGRESS.get(state.phase, "Counting")
@@ -591,7 +591,7 @@ async def _follow_events(room: str, after: int, reader: Reader, services: Servic
             if frame is not None:
                 yield StreamEvent(name, frame.model_dump(mode="json"), str(after))
         seen = view.version
-        if view.is_settled:
+        if view.is_up_to_date:
             return
 
 

@@ -147,7 +147,7 @@ async def show_answers(member: BotMember) -> None:
             if offered := [id for receipt in turn.receipts for id in receipt.entries]:
                 buttons["Let the project hear it"] = ("let_hear", *offered)
             card = Card(_describe_answer(turn), buttons, is_past=age >= _NEW_TURNS)
-            cards[f"{turn.message_id} {card.digest}"] = card
+            cards[f"{turn.message_id} {card.fingerprint}"] = card
     await member.screen.show("answers", cards)
 
 

@@ -36,7 +36,7 @@ async def show_inbox(member: BotMember) -> None:
     for question in await member.call(list_questions, member.uid):
         if question.kind != "ballot":
             card = _build_question(member, question)
-            cards[f"{question.id} {card.digest}"] = card
+            cards[f"{question.id} {card.fingerprint}"] = card
     await member.screen.show("questions", cards)
 
 
@@ -57,7 +57,7 @@ async def _show_notices(member: BotMember) -> None:
                 card = _add_settled(card, notice)
             if notice.recommendation:
                 card = replace(card, blocks=await _describe_noticed(member, notice, notice.recommendation))
-            cards[f"{notice.id} {card.digest}"] = card
+            cards[f"{notice.id} {card.fingerprint}"] = card
     await member.screen.show("notices", cards)
 
 

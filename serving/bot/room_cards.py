@@ -59,7 +59,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     screen = bot.open_screen(chat, thread="" if bot.messenger.has_threads else await bot.store.find_thread(chat, room))
     is_news = state.status == "open" or _has_just_closed(bot, state)
     if placeholder := await _find_placeholder(bot, chat, view):
-        cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=not is_news)}
+        cards = {f"elsewhere {placeholder.fingerprint}": replace(placeholder, is_past=not is_news)}
     else:
         told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
         state = state.model_copy(update={"conversation": told})
@@ -71,7 +71,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
             # It holds only the question, so that the thread outlasts the withdrawal of anything said in it.
             blocks = [Titled(state.title, _IN_THREAD)]
             heading = Card(blocks, on_reply=("comment", room), is_past=not is_news, starts_thread=True)
-            cards = {f"heading {heading.digest}": heading, **cards}
+            cards = {f"heading {heading.fingerprint}": heading, **cards}
 
     awaited = max(len(view.config.question.participants), view.config.expected or 0)
     spared = await load_spared(bot.services.adapters.journal, room)
@@ -112,7 +112,7 @@ async def show_own_room(member: BotMember, room: str) -> None:
             cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), member.uid)
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
-            cards[f"notice {notice.digest}"] = notice
+            cards[f"notice {notice.fingerprint}"] = notice
     spared = await load_spared(member.bot.services.adapters.journal, room)
     await _show_cards(member.screen, room, cards, is_quiet=member.uid in spared)
 
@@ -195,7 +195,7 @@ async def _build_cards(
     cards = {}
     if state.status == "closed":
         decision = _add_note(await _build_decision(bot, state, on_reply), zone)
-        cards[f"decision {decision.digest}"] = decision
+        cards[f"decision {decision.fingerprint}"] = decision
         if state.debate and state.winner:  # The decision repeats it, and an edit may leave its buttons.
             proposal = {}
 

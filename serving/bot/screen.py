@@ -42,7 +42,7 @@ class Card:
     is_announcement: bool = False
 
     @property
-    def digest(self) -> str:
+    def fingerprint(self) -> str:
         """A hash of its words. As part of its key, it has the message deleted rather than edited if they change."""
         return derive_id("card", self.blocks).hex
 

@@ -55,7 +55,7 @@ class HiddenWords:
         said = history.conversation
         self._hidden = {contribution.version for contribution in said.contributions if contribution.hidden_at}
         self._hidden_notes = {note.version for note in said.notes if note.hidden_at}
-        self._standing = {posted.version: posted.content.id for posted in said.messages if not posted.hidden_at}
+        self._visible = {posted.version: posted.content.id for posted in said.messages if not posted.hidden_at}
         self._hidden_questions = history.list_hidden_questions()
 
         kept, lost = _partition_options(history, erased)
@@ -98,7 +98,7 @@ class HiddenWords:
 
         match event:
             case PositionWritten(opening=opening):
-                if opening.position and version not in self._standing:
+                if opening.position and version not in self._visible:
                     opening = replace(opening, position=replace(opening.position, text=ERASED))
                 if version in self._hidden_notes:
                     opening = replace(opening, note=_blank(opening.note))

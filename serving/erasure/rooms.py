@@ -27,7 +27,7 @@ async def erase_sources(
     """
     room = await _load_room(rewrite, stream)
     history = RoomHistory(room)
-    if not history.is_settled:  # The twin's answer may be on its way.
+    if not history.is_up_to_date:  # The twin's answer may be on its way.
         await rewrite.fence([stream])
 
     used = _collect_ids(history, person, is_erasure=is_erasure)
@@ -114,8 +114,10 @@ def _collect_ids(history: RoomHistory, person: str, *, is_erasure: bool = False)
     """Return the IDs of a person's messages and notes, and of all that their twin cited or, if `is_erasure`, read."""
     own = [contribution for contribution in history.conversation.contributions if contribution.person == person]
     ids = {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
-    checks = [given.check for given in select_events(history.events, VerdictsGiven) if given.check.person == person]
-    for verdict in (verdict for check in checks for verdict in check.verdicts):
+    all_verdicts = [
+        given.check for given in select_events(history.events, VerdictsGiven) if given.check.person == person
+    ]
+    for verdict in (verdict for twin_verdicts in all_verdicts for verdict in twin_verdicts.verdicts):
         ids.update(verdict.limits, verdict.supporting, verdict.against)
     return ids
 

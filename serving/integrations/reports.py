@@ -55,8 +55,8 @@ def _report_decision(decision: PlanDecision) -> Json:
     ]
     about = decision.model_dump(mode="json", include={"title", "decided_on", "challenged_in"})
     room = decision.has_room and decision.room_id
-    standing = {"is_tentative": not decision.is_firm, "agreed_in_person": decision.agreed}
-    return _drop_empty({"room_id": room, **about, **standing, "lines": lines})
+    backing = {"is_tentative": not decision.is_firm, "agreed_in_person": decision.agreed}
+    return _drop_empty({"room_id": room, **about, **backing, "lines": lines})
 
 
 def report_brief(brief: Brief) -> Json:

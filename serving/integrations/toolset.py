@@ -168,7 +168,7 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
 async def _accept_ballot(services: Services, access: Access, id: Uid, uid: Uid, ballot: str) -> SubmissionOut:
     """Accept the very ballot that the agent has read. Raises RequestError (409) if it has other options by now."""
     current = await participants.get_ballot(services, access, id, uid)
-    if current.digest != ballot:
+    if current.fingerprint != ballot:
         raise RequestError("The ballot has other options by now.", 409, "Show it to them again, from get_room.")
     return await participants.accept_ballot(
         services, access, id, uid, participants.AcceptIn(options=current.option_ids)

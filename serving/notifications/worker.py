@@ -77,7 +77,7 @@ class NotificationWorker:
         for check in await self._outbox.list_due_checks(now, _MAX_ROOMS_PER_STEP):
             ledger = await self._journal.read_ledger(check.project)
             notices, again_at = derive_notices(ledger, await self._outbox.list_readers(check.project), now)
-            await self._outbox.settle_check(check, notices, again_at)
+            await self._outbox.finish_check(check, notices, again_at)
 
     async def notify_due(self) -> None:
         """Update the inboxes, and start sending. Work that raises is due again when its lease ends."""
@@ -87,7 +87,7 @@ class NotificationWorker:
             if events := await read_listed_room(self._journal, room.stream):
                 spared = await list_spared(self._journal, RoomHistory(events))
                 current = derive_notifications(events, self._settings.clock.now(), spared)
-                await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
+                await self._outbox.finish_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
 
         if self.sending is None or self.sending.done():
             self.sending = asyncio.create_task(self._send_due())
@@ -100,7 +100,7 @@ class NotificationWorker:
             while notification := await self._outbox.claim_notification():
                 await self._attempt(notification)
             while self._mailer.is_configured and (orphan := await self._outbox.claim_orphan()):
-                await self._outbox.settle_orphan(orphan, await self._cancel(orphan))
+                await self._outbox.finish_orphan(orphan, await self._cancel(orphan))
         except Exception as error:
             log.warning("sending notifications failed; retrying", exc_info=error)
 
@@ -112,7 +112,7 @@ class NotificationWorker:
             log.warning("a former address was not warned", extra={"error": str(error), "attempts": former.attempts})
             if not error.permanent and former.attempts < MAX_ATTEMPTS:
                 return
-        await self._outbox.settle_former_address(former)
+        await self._outbox.drop_former_address(former)
 
     async def _attempt(self, notification: Notification) -> None:
         """Push and mail a notification, and schedule a retry on the channels that need one."""
@@ -122,7 +122,7 @@ class NotificationWorker:
 
         finished = [channel for channel, wait_s in waits.items() if wait_s is None]
         retry_in_s = max((wait_s for wait_s in waits.values() if wait_s is not None), default=None)
-        await self._outbox.settle_notification(notification, [*notification.finished_channels, *finished], retry_in_s)
+        await self._outbox.finish_notification(notification, [*notification.finished_channels, *finished], retry_in_s)
 
     async def _push(self, notification: Notification) -> dict[str, float | None]:
         """Push a notification to its person's browsers. Return the seconds until a retry, or None, by channel.

@@ -198,9 +198,9 @@ class ExportImporter:
         """Map exported IDs to local ones. Hashes are recomputed, because a hash grants access to a file."""
         files = [file for upload in self.manifest.uploads for file in upload.files]
         for file in files:
-            digest = hashlib.sha256(self._read_member(file.path)).hexdigest()
-            self._new_ids[file.sha256] = digest
-            file.sha256 = digest
+            content_hash = hashlib.sha256(self._read_member(file.path)).hexdigest()
+            self._new_ids[file.sha256] = content_hash
+            file.sha256 = content_hash
             self._read_member(file.text or file.path)
 
         for stored in self._read_events():

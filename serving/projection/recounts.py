@@ -124,11 +124,11 @@ class ConflictNotifier:
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
         """
-        digest = await self.twin(person).call(ConflictChecker.digest_stated_limits)
+        limits_hash = await self.twin(person).call(ConflictChecker.hash_stated_limits)
         checked = await self.store.get_checked(person)
         stated = [event.statement.value for event in events if isinstance(event, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
-        has_new_limits = any(map(may_cause_conflict, stated)) or digest != checked
+        has_new_limits = any(map(may_cause_conflict, stated)) or limits_hash != checked
         choices = [event.decision for event in events if isinstance(event, ChoiceMade)]
         options = [choice.answer.option for choice in choices if choice.answer]
         has_new_calendar = any(isinstance(event, _CHANGES_CALENDAR) for event in events)
@@ -136,8 +136,8 @@ class ConflictNotifier:
             return
 
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
-        conflicts = "rooms_with_conflict" if has_new_limits else "settled_rooms"
-        streams = await find("current_rooms", limit=None) if has_new_limits and digest else []
+        conflicts = "rooms_with_conflict" if has_new_limits else "rooms_whose_conflict_may_end"
+        streams = await find("current_rooms", limit=None) if has_new_limits and limits_hash else []
         if times := [span for event in events for span in _list_times(event)]:
             starts = [start for start, _ in times]
             ends = [end for _, end in times]
@@ -150,7 +150,7 @@ class ConflictNotifier:
         if rest := streams[_ROOMS_AT_ONCE:]:
             await self.check_later(person, rest)
         if has_new_limits and await self.store.get_checked(person) == checked:  # or a check has failed
-            await self.store.put_checked(person, digest)
+            await self.store.put_checked(person, limits_hash)
 
     async def check(self, streams: Sequence[str], people: Collection[str]) -> None:
         """Notify people of new conflicts in the rooms with these addresses, and withdraw those that have ended."""
@@ -280,14 +280,14 @@ class RecountScheduler:
             await self.conflicts.follow_twin(person, (), None)
 
     async def _has_other_text(
-        self, history: RoomHistory, check: TwinVerdicts, reading: ReadingStatus, *, has_unread: bool
+        self, history: RoomHistory, twin_verdicts: TwinVerdicts, reading: ReadingStatus, *, has_unread: bool
     ) -> bool:
         """Return whether a twin has begun or stopped reading since a check, or unread text has come or gone.
 
         A debate hears nothing until the twin has stopped.
         """
-        if check.is_reading:
-            return _has_stopped_reading(check, reading)
+        if twin_verdicts.is_reading:
+            return _has_stopped_reading(twin_verdicts, reading)
 
         question = history.build_question(history.current)
         options = question.options
@@ -300,8 +300,10 @@ class RecountScheduler:
             return reading.is_long
 
         draft = DraftToJudge(options=tuple(options), is_proposal=history.get_config().has_debate)
-        is_in_doubt = has_unread and await self.twin(check.person).call(Representative.may_need_unread, question, draft)
-        return check.has_unread != is_in_doubt
+        is_in_doubt = has_unread and await self.twin(twin_verdicts.person).call(
+            Representative.may_need_unread, question, draft
+        )
+        return twin_verdicts.has_unread != is_in_doubt
 
     async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -333,9 +335,9 @@ class RecountScheduler:
         """
         for stored in await self.journal.list_awaiting_import():
             match stored.event:
-                case VerdictsGiven(check=check):
-                    if _has_stopped_reading(check, await check_reading(check.person)):
-                        await self._request_recount(stored.stream, check.person, stored.id.hex)
+                case VerdictsGiven(check=twin_verdicts):
+                    if _has_stopped_reading(twin_verdicts, await check_reading(twin_verdicts.person)):
+                        await self._request_recount(stored.stream, twin_verdicts.person, stored.id.hex)
                 case PositionWritten(opening=opening):
                     if not (await check_reading(opening.person)).is_awaited:
                         await self._request_recount(stored.stream, opening.person, stored.id.hex)
@@ -356,10 +358,10 @@ class RecountScheduler:
         if not all(isinstance(event, _MATTERS_BY_LIMITS) for event in news):
             return True
 
-        check = debate.get_check(person)
-        if check is None or not any(_may_touch(event, debate, person) for event in news):
+        twin_verdicts = debate.get_twin_verdicts(person)
+        if twin_verdicts is None or not any(_may_touch(event, debate, person) for event in news):
             return False
-        return await self.twin(person).call(Representative.digest_limits) != check.limits_version
+        return await self.twin(person).call(Representative.compute_limits_version) != twin_verdicts.limits_version
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Return whether a twin would now judge a poll's options differently, or code may list other days.
@@ -367,7 +369,7 @@ class RecountScheduler:
         `at` is when their profile changed.
         """
         config = history.get_config()
-        before = history.current.checks.get(person)
+        before = history.current.verdicts_by_person.get(person)
         if before is None:
             # Its first check may be on its way, without the change. A room that then closes is checked for conflicts.
             return config.wait_for_people and at > config.question.asked_at and not history.completed_rounds
@@ -398,9 +400,9 @@ def _may_touch(event: Event, debate: Debate, person: str) -> bool:
     return False
 
 
-def _has_stopped_reading(check: TwinVerdicts, reading: ReadingStatus) -> bool:
+def _has_stopped_reading(twin_verdicts: TwinVerdicts, reading: ReadingStatus) -> bool:
     """Return whether a twin no longer reads what it was reading when it gave this check."""
-    return not (reading.is_awaited if check.awaits_text else reading.is_long)
+    return not (reading.is_awaited if twin_verdicts.awaits_text else reading.is_long)
 
 
 def _comes_from_reading(event: Event) -> bool:

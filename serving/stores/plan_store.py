@@ -90,13 +90,13 @@ class PlanStore:
 
         The newest are always near the top, because the graph may lack them, and a question about them names no topic.
         """
-        standing = [decision for decision in plan.decisions if any(line.state != "ended" for line in decision.lines)]
-        by_room = {decision.room_id: decision for decision in sorted(standing, key=lambda found: not found.holding)}
+        current = [decision for decision in plan.decisions if any(line.state != "ended" for line in decision.lines)]
+        by_room = {decision.room_id: decision for decision in sorted(current, key=lambda found: not found.holding)}
         if len(by_room) <= _BEST + _NEWEST:
             return list(by_room.values())
 
         matches = [room for room in await self._search_rooms(project, plan, topic) if room in by_room]
-        newest = [decision.room_id for decision in standing if decision.holding][:_NEWEST]
+        newest = [decision.room_id for decision in current if decision.holding][:_NEWEST]
         return [by_room[room] for room in dict.fromkeys([*matches[:_BEST], *newest, *matches, *by_room])]
 
     async def _search_rooms(self, project: str, plan: ProjectPlan, topic: str) -> list[str]:

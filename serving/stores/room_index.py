@@ -24,7 +24,7 @@ from parley.ports import Journal
 from parley.rooms.config import RoomConfig, name_room
 from parley.rooms.outcomes import Question
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
-from parley.rooms.summary import Closing, Heading, Standing
+from parley.rooms.summary import Closing, Heading, ShortSummary
 
 log = logging.getLogger(__name__)
 
@@ -38,7 +38,7 @@ class ListedRoom:
 
     stream: str
     asked: Heading
-    summary: Standing
+    summary: ShortSummary
     closing_json: str | bytes
     questions_json: str | bytes
     result_version: int | None
@@ -119,8 +119,8 @@ async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) ->
         if summary:
             with suppress(ValidationError):  # Reading its events logs which of them is invalid.
                 heading = Heading.model_validate_json(asked)
-                standing = Standing.model_validate_json(summary)
-                rooms.append(ListedRoom(stream, heading, standing, *columns))
+                short_summary = ShortSummary.model_validate_json(summary)
+                rooms.append(ListedRoom(stream, heading, short_summary, *columns))
                 continue
         if events := await read_listed_room(journal, stream):
             rooms.append(ListedRoom.from_events(events))

@@ -136,7 +136,7 @@ class Scheduler:
             log.warning("a job is postponed", extra={"task": job.task, "error": outcome.reason})
             await self._postpone(job, postponed)
         else:
-            await self._settle(job, outcome)
+            await self._finish_job(job, outcome)
 
     async def _postpone(self, job: QueuedJob, postponed: int) -> None:
         """Queue a job again for later, without using up an attempt. The delay grows with `postponed`, its count."""
@@ -145,7 +145,7 @@ class Scheduler:
         later = replace(job, args=job.args | {_POSTPONED: postponed + 1}, at=at)
         await self._adapters.postgres.enqueue([later])
 
-    async def _settle(self, job: QueuedJob, outcome: JobOutcome) -> None:
+    async def _finish_job(self, job: QueuedJob, outcome: JobOutcome) -> None:
         """Act on a job's outcome: record its success, raise `RetryJob`, or dead-letter it after its last attempt."""
         if not outcome.again:
             if job.task in PERIODIC_TASKS and not outcome.reason:

@@ -54,7 +54,7 @@ class Chat:
         self.ben.tap(self.propose(Scenario(moves=[Move("Karaoke"), *later])), "Object")
         self.see("What should change?")
 
-    def settle(self) -> None:
+    def wait_until_idle(self) -> None:
         """Wait until the bot has taken all that Ben has sent, and his twin has read it."""
         asked = len(self._list_helps())
         self.ben.say(self.direct, "/help")
@@ -72,12 +72,12 @@ class Chat:
         return self._list_turns("person")
 
     def list_sayable(self) -> str:
-        self.settle()
+        self.wait_until_idle()
         return str([source.text for source in self.api.get_profile(self.uid).group])
 
     def hold_pass(self) -> str:
         """Have the twins debate again, and return what the mediator has read."""
-        self.settle()
+        self.wait_until_idle()
         room = self.api.list_rooms(project=self.project)[0].room_id
         self.api.wait_for_room(room)  # An answer starts a pass of its own, which may miss the lines after it.
         calls = len(self.llm.list_prompts("MediatorText"))
@@ -243,9 +243,9 @@ def test_what_no_room_takes_stays_with_the_twin_unspoken(chat: Chat) -> None:
 def test_a_confidence_explains_only_a_later_answer_to_the_twin_which_is_kept_back_too(chat: Chat) -> None:
     chat.llm.play(Scenario(replies={"tinnitus": "Which music, then? [statement]"}))
     chat.write("/tell I have tinnitus.")
-    chat.settle()
+    chat.wait_until_idle()
     chat.write("I love jazz.", 10)
-    chat.settle()
+    chat.wait_until_idle()
     chat.write("I love figs.", 11)
 
     sayable = chat.list_sayable()
@@ -265,7 +265,7 @@ def test_a_message_keeps_its_day_and_its_author_or_gets_an_answer(chat: Chat) ->
     chat.write("I love oysters.", forward_origin=origin)
     chat.ben.post(chat.direct, video_note={**chat.network.add_file(b"video"), "length": 240, "duration": 4})
     chat.see("I cannot read that")
-    chat.settle()
+    chat.wait_until_idle()
 
     yesterday = chat.network.now - timedelta(days=1)
     prompt = chat.llm.list_prompts("ExtractionResponse", "tomorrow")[0]

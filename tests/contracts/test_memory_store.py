@@ -17,7 +17,7 @@ from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id
 from parley.ports import Embedder, MemoryStore
-from scenarios.library.volatile.twin import VolatileMemoryStore
+from scenarios.library.in_memory.twin import InMemoryStore
 from tests.contracts.memories import NOW, ConstantEmbedder, MovingClock, make_memory, texts
 from tests.stores_fixtures import Database
 
@@ -281,5 +281,5 @@ async def test_each_query_finds_the_persons_nearest_entries(memory_store: Mem0St
     await check_search_of_entries(memory_store, embedder)
 
 
-async def test_the_volatile_store_searches_entries_alike(embedder: Embedder) -> None:
-    await check_search_of_entries(cast(MemoryStore, VolatileMemoryStore(embedder)), embedder)
+async def test_the_in_memory_store_searches_entries_alike(embedder: Embedder) -> None:
+    await check_search_of_entries(cast(MemoryStore, InMemoryStore(embedder)), embedder)

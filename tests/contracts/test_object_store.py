@@ -33,11 +33,11 @@ async def test_put_read_list_and_remove(store: ObjectStore) -> None:
     originals = OriginalStore(store)
     files = [b"", b"one", b"two" * 500_000]
     hashes = [await originals.put(data) for data in files * 2]
-    assert [await originals.read(digest) for digest in hashes] == files * 2
+    assert [await originals.read(content_hash) for content_hash in hashes] == files * 2
     store.put("ab/tmp-half-written", b"on")
     assert sorted(data for _, data in iter_originals(store)) == files
-    for digest in hashes:
-        await originals.remove(digest)
+    for content_hash in hashes:
+        await originals.remove(content_hash)
     store.delete("ab/tmp-half-written")
     assert store.list_keys() == []
     with pytest.raises(RequestError, match="no such document"):

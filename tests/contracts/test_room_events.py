@@ -33,7 +33,7 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
         await journal.append([stored], "t")
         whole = await journal.read(stored.stream)
         brief = await journal.read_room(stored.stream)
-        assert await journal.is_counting(stored.stream) != RoomHistory(whole).is_settled
+        assert await journal.is_counting(stored.stream) != RoomHistory(whole).is_up_to_date
         for reader in (Reader("ana", insider=True), Reader("ben", insider=True)):
             assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()
         assert RoomHistory(brief).closings == RoomHistory(whole).closings

@@ -22,7 +22,7 @@ from memory.retrieval.search import MemoryQuery
 from parley.errors import Fenced
 from parley.records import Fence, Memory
 from parley.schedule import DateRange
-from scenarios.library.volatile.index import VolatileIndex
+from scenarios.library.in_memory.index import InMemoryIndex
 from tests.contracts.memories import KAYAK, NOW, make_memory, make_messages
 from tests.stores_fixtures import Database
 from tests.unit.memory.namespaces import build_namespace
@@ -44,7 +44,7 @@ async def in_postgres(pool: Postgres) -> PostgresIndex:
 
 @pytest.fixture(params=["postgres", "memory"])
 def index(request: pytest.FixtureRequest, in_postgres: PostgresIndex) -> SearchIndex:
-    return in_postgres if request.param == "postgres" else VolatileIndex()
+    return in_postgres if request.param == "postgres" else InMemoryIndex()
 
 
 def note(id: str, text: str, **fields: Any) -> Memory:

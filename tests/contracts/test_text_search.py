@@ -14,7 +14,7 @@ from parley.events.project import MessagePosted, NoteAdded, PassageShared, Passa
 from parley.journal import StoredEvent
 from parley.posts import FoundText, TextQuery, build_withdrawal_events
 from parley.rooms.debate import Message
-from scenarios.library.volatile.journal import VolatileLeases
+from scenarios.library.in_memory.journal import InMemoryLeases
 from tests.contracts.journal_events import OCCURRED_AT, event_of
 from tests.fakes.events import FILE
 from tests.fakes.project_journal import ProjectJournal
@@ -43,10 +43,10 @@ class Project:
         return [hit.stored.event.text for hit in await self.find(*arguments, **more)]
 
 
-@pytest.fixture(params=["postgres", "volatile"])
+@pytest.fixture(params=["postgres", "in_memory"])
 def project(request: pytest.FixtureRequest, journal: PostgresJournal) -> Project:
     return Project(
-        journal if request.param == "postgres" else ProjectJournal(FixedClock(OCCURRED_AT), VolatileLeases())
+        journal if request.param == "postgres" else ProjectJournal(FixedClock(OCCURRED_AT), InMemoryLeases())
     )
 
 

@@ -262,7 +262,7 @@ def test_twins_do_not_settle_away_what_people_have_agreed_to_keep(
     assert (kept.room_id, kept.backing, kept.is_settled_by_twins) == (room, "2 agreed in person", False)
 
     by_price = "Sort the menu by price."
-    llm.play(Scenario(content={by_price: 95}, plan_ends=["by course"]))
+    llm.play(Scenario(content={by_price: 95}, planner_ends=["by course"]))
     assert club.planner.get_room(ask(club, by_price)).answer == "wait"
 
 

@@ -33,10 +33,10 @@ class Team(Choir):
         self.llm.play(Scenario(question=question, moves=[move]))
         body = {"project": self.id, "question": question, "mode": "debate", "wait_for_people": True}
         room = self["ana"].http.post("/rooms", json=body).raise_for_status().json()["room_id"]
-        assert self.settle(room, *agreeing).winner == move.headline
+        assert self.agree_and_close(room, *agreeing).winner == move.headline
         return room
 
-    def settle(self, room: str, *agreeing: str) -> RoomState:
+    def agree_and_close(self, room: str, *agreeing: str) -> RoomState:
         """Have these people agree to a room's proposal, and then close it."""
         for name in agreeing:
             proposal = self[name].api.wait_for_result(room).debate.proposal
@@ -79,7 +79,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     assert "We sing in the park." in team.list_holding()
     assert team["ana"].http.delete(f"/rooms/{room}").status_code == 409
 
-    assert team.settle(room, "ana", "ben").winner is None
+    assert team.agree_and_close(room, "ana", "ben").winner is None
     assert team.list_holding() == ["We sing in the hall."]
     assert team["cem"].api.get_plan(team.id).tasks == []
     assert team["ana"].http.post(f"/rooms/{room}/reopen").status_code == 409
@@ -98,7 +98,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
 def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:
     [before] = team.list_decisions()
     team.llm.play(Scenario(answers=KEEPS))
-    assert team.settle(team.challenge(), "ana", "ben").winner == "Keep it as it is"
+    assert team.agree_and_close(team.challenge(), "ana", "ben").winner == "Keep it as it is"
 
     [after] = team.list_decisions()
     assert (after.lines, after.challenged_in, after.may_challenge) == (before.lines, None, False)
@@ -113,7 +113,7 @@ def test_the_mediator_can_meet_a_challenge_also_after_the_room_was_deleted(team:
     team["ana"].api.wait_for_result(room)
     team["ana"].api.request_pass(room)
 
-    assert team.settle(room, "ana", "ben").winner == "We hire a stage"
+    assert team.agree_and_close(room, "ana", "ben").winner == "We hire a stage"
     assert team.list_holding() == ["We hire a stage.", "We sing in the park."]
     assert not any(decision.may_challenge for decision in team.list_decisions())
 

@@ -150,7 +150,7 @@ def test_a_debate_is_closed_on_the_proposal_that_was_shown(
 
 def test_the_plan_is_read_marked_and_changed(parley: Parley, client: ApiClient, llm: ScriptedEndpoint) -> None:
     uma, _ = client.create_group("fete", {"uma": {}, "vic": {}})
-    llm.play(Scenario(plan_facts={"tasks": [{"label": "Posters", "owner": "Vic", "hours": 2}]}))
+    llm.play(Scenario(planner_facts={"tasks": [{"label": "Posters", "owner": "Vic", "hours": 2}]}))
     first = adopt(client, "fete", "The fete", "- A raffle\n- Free entry")
     [task] = re.findall(r"(\w+)  Posters: Vic\n", parley("plan fete"))
     assert parley(f"done fete {task}") == "Done: Posters.\n"

@@ -200,7 +200,7 @@ def test_a_monthly_cost_outlives_the_task_that_began_it(club: Club) -> None:
 def test_a_planners_dues_outlive_the_opening_of_their_account(club: Club, text: str) -> None:
     dues = cost("Dues", 10, "month") | {"line": "Each of us"}
     account = task("account", "Ben", "2026-06-12", line=text.splitlines()[-1][2:12])
-    club.llm.play(Scenario(plan_facts={"costs": [dues], "tasks": [account]}))
+    club.llm.play(Scenario(planner_facts={"costs": [dues], "tasks": [account]}))
     adopt(club.operator, club.id, "Dues", text)
 
     club.finish("ben", "account")

@@ -188,7 +188,7 @@ async def test_a_poll_names_the_line_that_it_ends(server: RunningServer, client:
 async def test_only_its_owners_agent_marks_a_task(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, team: Team
 ) -> None:
-    llm.play(Scenario(plan_facts={"tasks": [{"label": "Shop", "owner": "Ben", "hours": 2}]}))
+    llm.play(Scenario(planner_facts={"tasks": [{"label": "Shop", "owner": "Ben", "hours": 2}]}))
     adopt(client, team.id, "Picnic", "- Corn")
     async with connect_mcp(server, team.tokens["ben"]) as ben, connect_mcp(server, team.tokens["planner"]) as planner:
         [task] = (await call_tool(ben, "get_plan", project=team.id))["tasks"]

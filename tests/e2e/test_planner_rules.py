@@ -107,7 +107,7 @@ def test_people_get_a_day_even_if_the_planner_names_an_earlier_deadline_or_meeti
 ) -> None:
     now = read_clock(planner, club)
     start, end = (f"{now + timedelta(hours=hours):%Y-%m-%dT%H:%M}" for hours in (15, 16))
-    llm.play(Scenario(plan_facts={"meetings": [{"label": "Launch", "start": start, "end": end}]}))
+    llm.play(Scenario(planner_facts={"meetings": [{"label": "Launch", "start": start, "end": end}]}))
     room = planner.submit_plan(project=club, title="The launch", text="- Launch").room_id
     assert planner.get_room(room, wait_s=50).closes_at is None
 
@@ -147,7 +147,7 @@ def test_a_proposal_ends_the_lines_that_it_contradicts_without_naming_them(
     def list_ended() -> list[str]:
         return sorted(line.text for line in planner.get_room(room, wait_s=50).proposal.ends)
 
-    llm.play(Scenario(plan_ends=["no database"]))
+    llm.play(Scenario(planner_ends=["no database"]))
     room = planner.submit_plan(project=club, ends=[english], **wordpress).room_id
     assert list_ended() == ["It is in English.", "It is static, with no database."]
     planner.revise_plan(room, **wordpress)

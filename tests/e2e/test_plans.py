@@ -54,7 +54,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
 ) -> None:
     api = client.api
     helen, sam = (f"{name}-{family}" for name in FILES)
-    llm.play(Scenario(plan_facts={"costs": [{"label": "Trip", "amount": 90, "currency": "EUR", "per": "person"}]}))
+    llm.play(Scenario(planner_facts={"costs": [{"label": "Trip", "amount": 90, "currency": "EUR", "per": "person"}]}))
     plan = CRUISE | {"project": family, "items": [{"label": "Book it", "owner": "Sam", "hours": 2}]}
     room = api.submit_plan(**plan, idempotency_key="1").room_id
     assert api.submit_plan(**plan, idempotency_key="1").room_id == room
@@ -95,7 +95,7 @@ def test_without_an_llm_a_planner_is_told_to_open_a_poll(keyless_client: ApiClie
 async def test_the_plan_is_read_and_marked_over_a2a(
     http: httpx.AsyncClient, client: ApiClient, llm: ScriptedEndpoint, family: str
 ) -> None:
-    llm.play(Scenario(plan_facts={"tasks": [{"label": "Pack", "owner": "Sam", "hours": 2}]}))
+    llm.play(Scenario(planner_facts={"tasks": [{"label": "Pack", "owner": "Sam", "hours": 2}]}))
     adopt(client, family, "Hiking", "- Soup")
     agent = await connect_a2a(http)
     [plan] = get_data_parts((await send(agent, write("get_plan", project=family))).message.parts)

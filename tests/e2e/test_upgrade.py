@@ -58,7 +58,9 @@ def test_this_version_has_a_saved_state() -> None:
 
 @each_release
 def test_released_migrations_are_unchanged(file: Path) -> None:
-    released = {name: digest for name, digest in read_release(file).migrations.items() if name not in FOLDED}
+    released = {
+        name: content_hash for name, content_hash in read_release(file).migrations.items() if name not in FOLDED
+    }
     assert released.items() <= hash_migrations().items()
 
 

@@ -21,7 +21,7 @@ from parley.rooms.debate import MEDIATOR, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
+from parley.rooms.submissions import DeadlineChanged, ProposalSubmitted
 from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import RoomHarness, make_config
@@ -57,8 +57,8 @@ class ScriptedMediator:
     async def is_refused(self, text: str) -> bool:
         return bool(self.refuses) and self.refuses in text
 
-    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        return make_resolution(plan.title, plan.text, self.facts, plan.ends)
+    async def read_facts(self, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime) -> Option:
+        return make_resolution(planner_proposal.title, planner_proposal.text, self.facts, planner_proposal.ends)
 
 
 @dataclass
@@ -117,14 +117,16 @@ class Debater:
         check = TwinVerdicts(
             person=self.person,
             verdicts=tuple(verdicts),
-            limits_version=await self.digest_limits(),
+            limits_version=await self.compute_limits_version(),
             limits_digest=",".join(self.limits),
             booking_version=0,
             llm_failure=self.llm_failure,
         )
         numbered = enumerate(list_draft_lines(question, draft), 1)
         struck = [number for number, line in numbered if self.strikes and self.strikes in line]
-        return ResponseToDraft(check=check, struck=struck, entries=entries if any(v.against for v in verdicts) else ())
+        return ResponseToDraft(
+            twin_verdicts=check, struck=struck, entries=entries if any(v.against for v in verdicts) else ()
+        )
 
     def _judge(self, option: Option, lines: Sequence[str], entries: Sequence[Source]) -> Verdict:
         verdict = Verdict(
@@ -144,7 +146,7 @@ class Debater:
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         return list(self.busy)
 
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         return ",".join([*self.limits, *map(str, self.busy)])
 
     def _say(self, text: str, entry: str) -> Message | None:
@@ -187,12 +189,12 @@ class DebateHarness(RoomHarness):
     def rooms(self) -> Rooms:
         return Rooms(self.journal, self.clock)
 
-    async def open_plan(self, title: str, text: str, ends: Sequence[str] = ()) -> PublicDebate:
+    async def open_planner_room(self, title: str, text: str, ends: Sequence[str] = ()) -> PublicDebate:
         self.config = replace(self.config, is_plan=True, wait_for_people=False)
-        await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text, ends=ends))
+        await self.rooms.open(self.config, planner_proposal=ProposalSubmitted(title=title, text=text, ends=ends))
         return await self.run()
 
-    async def let_plan_expire(self) -> None:
+    async def let_proposal_expire(self) -> None:
         """Put the plan to the people, and let its deadline pass."""
         await self.send(DeadlineChanged(closes_at=self.clock.now() + DEFAULT_WAIT))
         self.advance(days=DEFAULT_WAIT.days + 1)

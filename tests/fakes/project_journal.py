@@ -15,10 +15,10 @@ from parley.events.project import (
 from parley.identity import project_address
 from parley.journal import StoredEvent, select, select_events
 from parley.posts import FoundText, TextQuery
-from scenarios.library.volatile.journal import VolatileJournal
+from scenarios.library.in_memory.journal import InMemoryJournal
 
 
-class ProjectJournal(VolatileJournal):
+class ProjectJournal(InMemoryJournal):
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
         events = await self.read_all(project_address(query.project))

@@ -32,7 +32,7 @@ from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict, WorkLimits
 from parley.schedule import Interval, Period
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
 from tests.room_configs import configure_room
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
@@ -58,7 +58,7 @@ class ScriptedTwin:
     mode: SpeakingMode = "speak_for_me"
     says: str = ""  # its position, which rests on its likes whose labels it names
     note: str = ""
-    fails_in: frozenset[str] = frozenset()  # position, judge, busy, digest
+    fails_in: frozenset[str] = frozenset()  # position, judge, busy, limits_version
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
 
@@ -82,20 +82,20 @@ class ScriptedTwin:
             person=self.person,
             verdicts=tuple(self._judge(question, option) for option in draft.options),
             workload=self.workload,
-            limits_version=self._digest,
+            limits_version=self._limits_version,
             has_unread=self.has_unread,
             is_reading=self.importing,
         )
-        return ResponseToDraft(check=check)
+        return ResponseToDraft(twin_verdicts=check)
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         await self._enter("busy")
         return list(self.busy)
 
-    async def digest_limits(self) -> str:
-        if "digest" in self.fails_in:
+    async def compute_limits_version(self) -> str:
+        if "limits_version" in self.fails_in:
             raise VoteError("the twin is not there")
-        return self._digest
+        return self._limits_version
 
     async def write_reply(self, question: RoomQuestion) -> Rejoinder:
         return Rejoinder()
@@ -106,7 +106,7 @@ class ScriptedTwin:
         return None
 
     @property
-    def _digest(self) -> str:
+    def _limits_version(self) -> str:
         return repr((sorted(self.rules_out), sorted(self.unchecked), sorted(self.busy_at)))
 
     def _judge(self, question: RoomQuestion, option: Option) -> Verdict:
@@ -174,8 +174,8 @@ class RoomHarness:
     def __init__(self, config: RoomConfig, clock: FixedClock | None = None) -> None:
         self.config = config
         self.clock = clock or FixedClock(OPENED_AT)
-        self.leases = VolatileLeases()
-        self.journal = VolatileJournal(self.clock, self.leases)
+        self.leases = InMemoryLeases()
+        self.journal = InMemoryJournal(self.clock, self.leases)
 
     def room(self, *people: ScriptedTwin, owner: str = "first", **parts: Any) -> Room:
         """Build a room of these twins. `parts` are further arguments of `Room`."""

@@ -28,7 +28,7 @@ from parley.ledger import Ledger
 from parley.profile.work import Capacity
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import TwinVerdicts
-from scenarios.library.volatile.journal import VolatileJournal
+from scenarios.library.in_memory.journal import InMemoryJournal
 from tests.histories.plan.system import PROJECT, System
 
 _find_stance = count.find_stance
@@ -130,7 +130,7 @@ def _forget_objections_on_restart(history: RoomHistory, stored: Any) -> None:
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Polls
     "absence-lifts-veto": partial(patch.object, Panel, "judge", _judge_without_memory),
-    "poll-trusts-old-checks": partial(patch.object, PollRound, "_renew_checks", AsyncMock(return_value=False)),
+    "poll-trusts-old-checks": partial(patch.object, PollRound, "_renew_verdicts", AsyncMock(return_value=False)),
     "mark-lifts-later-limits": partial(patch.object, Answers, "apply", _let_marks_lift_all),
     "no-to-a-time-is-a-taste": partial(patch.object, Poll, "_find_own_veto", lambda *_: None),
     # The promises of a debate
@@ -150,7 +150,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
     "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
     "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),
-    "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_setback", lambda *_: None),
+    "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_rejection", lambda *_: None),
     "withdrawal-spares-the-mediator": partial(patch.object, Conversation, "_add", _add_as_underived),
     "retry-counts-twice": partial(patch, "negotiation.rooms.find_original", lambda *_: None),
     # The plan
@@ -159,7 +159,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "challenge-revives": partial(patch, "negotiation.plan.adoption._restore_replaced", _revive_replaced),
     "leaving-opens-tasks": partial(patch.object, Ledger, "_list_bound", _open_tasks_of_leavers),
     "closing-ignores-ends": partial(patch.object, RoomJournal, "read_ledger", _read_ledger_without_history),
-    "closings-are-not-fenced": partial(patch.object, VolatileJournal, "_has_stale_plan", lambda *_: False),
+    "closings-are-not-fenced": partial(patch.object, InMemoryJournal, "_has_stale_plan", lambda *_: False),
     "closing-trusts-old-plan": partial(patch.object, RoundContext, "is_outdated", AsyncMock(return_value=False)),
     "hours-are-per-room": partial(patch.object, WorkChecker, "_list_booked", lambda *_: []),
     "dues-are-per-room": partial(patch, "actors.representing.judging.facts.list_booked", lambda *_: []),

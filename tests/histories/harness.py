@@ -14,7 +14,7 @@ from hypothesis.stateful import RuleBasedStateMachine, precondition, run_state_m
 from parley.journal import NewEvent, StoredEvent
 from parley.ledger import Ledger
 from parley.records import Fence
-from scenarios.library.volatile.journal import VolatileJournal
+from scenarios.library.in_memory.journal import InMemoryJournal
 
 INDEX = st.integers(0, 11)
 """For `pick`."""
@@ -35,7 +35,7 @@ class Crash(BaseException):
 class MortalJournal:
     """The journal as one process sees it. With `writes_left`, the process dies after that many commits."""
 
-    def __init__(self, journal: VolatileJournal, writes_left: int | None = None) -> None:
+    def __init__(self, journal: InMemoryJournal, writes_left: int | None = None) -> None:
         self._journal = journal
         self._writes_left = writes_left
         self.read = journal.read

@@ -35,7 +35,7 @@ from parley.ports import ChatModel
 from parley.profile.calendars import Busy
 from parley.records import Evidence
 from parley.rooms.debate import Source
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.testing.endpoint import find_schema_name
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
@@ -116,7 +116,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         SUGGEST_QUESTIONS: ("We cook together.",),
         PROBE_TEXT: ("I love sushi.",),
-        READ_FACTS: (question, PlanSubmitted(title="Dinner", text="We have sushi."), now),
+        READ_FACTS: (question, ProposalSubmitted(title="Dinner", text="We have sushi."), now),
         READ_APPOINTMENTS: ([Busy(start=now, end=now, title=f"Off{aside}")], question.zone),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }

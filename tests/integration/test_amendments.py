@@ -13,7 +13,7 @@ from memory import embedded_postgres
 from negotiation.commands import Command
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree, Object, RequestPass
-from negotiation.questions.job import PlanParser
+from negotiation.questions.job import PlannerProposalParser
 from negotiation.room import Room
 from negotiation.room_state.journal import RoomJournal
 from negotiation.rooms import Rooms
@@ -25,7 +25,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import ShownProposal
-from parley.rooms.submissions import CloseRequested, PlanSubmitted
+from parley.rooms.submissions import CloseRequested, ProposalSubmitted
 from parley.schedule import Period
 from serving.api.invitations import LinkIn, create_link
 from serving.api.participants import remove_participant
@@ -71,9 +71,11 @@ class Team:
         config = make_config(people, terms, room=id, model="scripted")
         return replace(config, open_to_members=people == PEOPLE, question=replace(config.question, opened_by="ana"))
 
-    async def open(self, config: RoomConfig, *proposals: Proposal, plan: PlanSubmitted | None = None) -> None:
+    async def open(
+        self, config: RoomConfig, *proposals: Proposal, planner_proposal: ProposalSubmitted | None = None
+    ) -> None:
         self.mediators[config.question.room] = ScriptedMediator(list(proposals))
-        await self.rooms.open(config, plan=plan)
+        await self.rooms.open(config, planner_proposal=planner_proposal)
         await self.send(config.question.room)
 
     async def send(self, id: str, *commands: Command) -> None:
@@ -228,7 +230,7 @@ async def test_a_poll_on_a_line_that_another_room_has_ended_decides_nothing(team
 
 async def test_a_question_is_read_beside_the_line_that_it_is_to_change(team: Team) -> None:
     ids = await team.decide("day", propose(MONDAYS, ONLINE))
-    parser = Mock(wraps=PlanParser())
+    parser = Mock(wraps=PlannerProposalParser())
     request = RoomRequest(project="p", question="Can we move it?", participants=PEOPLE, ends=[ids[MONDAYS]])
 
     config = await configure_room("new", replace(request, mode="debate"), parser, team.services)
@@ -269,7 +271,7 @@ async def test_a_planner_names_only_lines_that_hold(team: Team, monkeypatch: pyt
         await submit_plan(*team.calls, PlanIn(project="p", ends=["nope"], **text))
 
     config = replace(team.configure("new", wait_for_people=False), is_plan=True)
-    await team.open(config, plan=PlanSubmitted(**text))
+    await team.open(config, planner_proposal=ProposalSubmitted(**text))
     with pytest.raises(RequestError, match="no line 'nope'"):
         await revise_plan(*team.calls, "new", PlanTextIn(ends=["nope"], **text))
     await revise_plan(*team.calls, "new", PlanTextIn(ends=[ids[MONDAYS]], **text))
@@ -290,11 +292,15 @@ async def test_a_maker_cannot_be_removed_while_the_room_is_closed_either(team: T
 async def test_guests_never_answer_a_planners_proposal_that_ends_lines(team: Team) -> None:
     ends = [(await team.decide("day", propose(MONDAYS)))[MONDAYS]]
     text = {"title": "Fridays", "text": "We meet on Fridays."}
-    await team.open(replace(team.configure("ending"), is_plan=True), plan=PlanSubmitted(ends=ends, **text))
+    await team.open(
+        replace(team.configure("ending"), is_plan=True), planner_proposal=ProposalSubmitted(ends=ends, **text)
+    )
     with pytest.raises(RequestError, match="only members"):
         await create_link(*team.calls, "p", LinkIn(room="ending"), "http://localhost")
 
-    await team.open(replace(team.configure("open", admits_guests=True), is_plan=True), plan=PlanSubmitted(**text))
+    await team.open(
+        replace(team.configure("open", admits_guests=True), is_plan=True), planner_proposal=ProposalSubmitted(**text)
+    )
     with pytest.raises(RequestError, match="only members"):
         await revise_plan(*team.calls, "open", PlanTextIn(ends=ends, **text))
 

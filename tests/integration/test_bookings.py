@@ -72,7 +72,9 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return ResponseToDraft(check=replace((await super().judge(question, draft)).check, booking_version=known))
+            return ResponseToDraft(
+                twin_verdicts=replace((await super().judge(question, draft)).twin_verdicts, booking_version=known)
+            )
 
     when = make_list("when", make_time("10", 265, 2), make_time("15", 270, 2), kind="times")
     room = RoomHarness(make_config([ana], {"lists": [when]}, room=ana))

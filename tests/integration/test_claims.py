@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from actors.chatting.project_context import search_shared_documents
-from actors.knowing.profile.corrections import plan_correction
+from actors.knowing.profile.corrections import build_correction_events
 from actors.knowing.profile.forms import Form
 from actors.twin import Twin
 from ingestion.connectors.calendars import build_snapshot
@@ -296,7 +296,7 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
     await ana.upload("note", DIET)
     entry = await ana.find("vegetarian")
     await ana.harness.say(ana.uid, DIET, "s", f"{ana.wait():%Y%m%d}")
-    events = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
+    events = build_correction_events(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
     await ana.twin.memory.commit(events, new_transaction())
     assert await ana.list_used() == []
     assert len((await ana.twin.memory.profile()).entries) == 2

@@ -19,7 +19,9 @@ class ReadingTwin(ScriptedTwin):
 
     @override
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        return ResponseToDraft(check=replace((await super().judge(question, draft)).check, awaits_text=self.importing))
+        return ResponseToDraft(
+            twin_verdicts=replace((await super().judge(question, draft)).twin_verdicts, awaits_text=self.importing)
+        )
 
 
 async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:

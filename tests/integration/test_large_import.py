@@ -103,7 +103,7 @@ class Uploader(Owner):
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 200)
-    monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
+    monkeypatch.setattr("ingestion.steps.new_content._MAX_MESSAGES_AT_ONCE", 6)
     monkeypatch.setattr("memory.journal.reading_choice.LARGE_IMPORT_CHARS", 300)
     monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 1)
     monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)

@@ -172,7 +172,7 @@ async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monke
 
 
 async def test_gemini_is_charged_for_the_names_of_a_bulk_import(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 1)
+    monkeypatch.setattr("ingestion.steps.new_content._MAX_MESSAGES_AT_ONCE", 1)
     uid = await rig.harness.person("bulk")
     file = await receive(rig.harness, uid, build_file("export", uid, *NOTES))
     with GeminiEndpoint([EntityReply({0: []})] * 2) as endpoint:

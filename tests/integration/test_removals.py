@@ -89,7 +89,7 @@ class Uploader:
         self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
     async def review(self, data: bytes) -> list[str]:
-        return (await describe_replaced(self.services, self.uid, {digest(data)}))[digest(data)]
+        return (await describe_replaced(self.services, self.uid, {hash_file(data)}))[hash_file(data)]
 
     async def upload(self, name: str, data: bytes, project: str | None = None, **origin: Any) -> str:
         file = NewFile(name=name, media_type="text/plain", data=data, own=name.startswith("https:") or None)
@@ -123,7 +123,7 @@ class Uploader:
     async def delete(self, data: bytes) -> None:
         async def find(connection: Any) -> str:
             query = "SELECT upload FROM upload_file WHERE sha256 = %s ORDER BY number"
-            rows = await connection.execute(query, [digest(data)])
+            rows = await connection.execute(query, [hash_file(data)])
             return (await rows.fetchone())[0]
 
         target = ErasureTarget(what="upload", name=await self.harness.adapters.postgres.run(find))
@@ -134,7 +134,7 @@ class Uploader:
         return await imports.load_knowledge(self.harness, self.uid)
 
 
-def digest(data: bytes) -> str:
+def hash_file(data: bytes) -> str:
     return hashlib.sha256(data).hexdigest()
 
 

@@ -299,7 +299,7 @@ async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
     await ana.adapters.journal.append([event(listed, "any") for listed in rooms], "t")
     news = RoomNotifications(project="p", notifications=(NewNotification(person="ana", kind="decided", version=1),))
     for room in rooms:
-        await NotificationOutbox(ana.adapters.postgres).settle_room(QueuedRoom(stream=room, version=1), news, 0)
+        await NotificationOutbox(ana.adapters.postgres).finish_room(QueuedRoom(stream=room, version=1), news, 0)
     assert (await list_notifications(*ana.calls, "ana", limit=0)).unread == 100
 
 

@@ -13,7 +13,7 @@ from negotiation.view import RoomView
 from parley.events.room import RoomEvent, RoomSummarised, Submitted
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Left
-from parley.rooms.summary import Standing
+from parley.rooms.summary import ShortSummary
 from serving.erasure.redaction import Pseudonym
 from serving.stores.room_index import ListedRoom, load_listed_rooms
 from tests.contracts.journal_events import event_of
@@ -21,7 +21,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make
 
 
 def describe(room: ListedRoom) -> list[object]:
-    standing = room.summary.model_dump(include=set(Standing.model_fields))
+    standing = room.summary.model_dump(include=set(ShortSummary.model_fields))
     return [room.asked, standing, room.closing, room.result_version, room.evidence_id, room.evidence_at]
 
 

@@ -54,7 +54,7 @@ async def list_files(harness: TwinHarness, uid: str) -> list[FileKey]:
     return [FileKey(upload=id, place=0) for (id,) in reversed(uploads)]
 
 
-async def settle(harness: TwinHarness, uid: str) -> list[str]:
+async def run_background_work(harness: TwinHarness, uid: str) -> list[str]:
     """Run the background work, as after a restart, and return the quotes of the person's statements."""
     await make_eraser(harness).catch_up()
     for _ in range(2):  # Reading queues a file again if it waits to share another upload's text.
@@ -67,7 +67,7 @@ async def settle(harness: TwinHarness, uid: str) -> list[str]:
 
 async def answer(harness: TwinHarness, uid: str, file: FileRecord, *names: str) -> list[str]:
     await harness.adapters.documents.save_speaker_answer(uid, file.sha256, list(names))
-    return await settle(harness, uid)
+    return await run_background_work(harness, uid)
 
 
 async def list_shared(harness: TwinHarness, project: str) -> list[str]:
@@ -99,7 +99,7 @@ async def test_answer_during_a_reading_is_applied_after_it(harness: TwinHarness)
     await harness.adapters.documents.save_speaker_answer(uid, file.sha256, ["Ben"])
     await make_eraser(harness).reattribute(uid)
     await answer(harness, uid, file)
-    assert await settle(harness, uid) == []
+    assert await run_background_work(harness, uid) == []
 
 
 async def test_erasing_the_answered_export_keeps_a_later_one(harness: TwinHarness) -> None:
@@ -108,7 +108,7 @@ async def test_erasing_the_answered_export_keeps_a_later_one(harness: TwinHarnes
     assert not (await harness.upload(uid, "_chat.txt", LONGER_CHAT)).needs_answer
     first, _ = await list_files(harness, uid)
     await make_eraser(harness).erase(ErasureTarget(what="upload", name=first.upload))
-    assert await settle(harness, uid) == ["I love jazz.", "I love tea."]
+    assert await run_background_work(harness, uid) == ["I love jazz.", "I love tea."]
 
 
 async def test_a_newer_version_of_a_disowned_note_is_not_taken_as_theirs(harness: TwinHarness) -> None:
@@ -117,7 +117,7 @@ async def test_a_newer_version_of_a_disowned_note_is_not_taken_as_theirs(harness
     assert await answer(harness, uid, await harness.upload(uid, "note.md", note)) == []
     newer = await harness.upload(uid, "renamed.txt", note + "I love jazz.")
     await harness.upload(uid, "note.md", "I love tea.")
-    assert await settle(harness, uid) == ["I love tea."]
+    assert await run_background_work(harness, uid) == ["I love tea."]
     assert "I love jazz." in await answer(harness, uid, newer, "Me")
 
 
@@ -198,7 +198,7 @@ async def test_a_chosen_name_settles_the_llms_next_doubt(harness: TwinHarness) -
 async def test_an_llm_later_reads_what_was_unclear_without_one(harness: TwinHarness, text: str) -> None:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     await harness.upload(uid, "note.txt", text)
-    assert await settle(harness, uid) == []
+    assert await run_background_work(harness, uid) == []
 
     await TextQueue(harness.adapters.postgres, uid).move("offline", "again")
     assert await read_with(harness, uid, ScriptedExtraction([TEA])) == ["preference:tea"]

@@ -26,7 +26,7 @@ from parley.profile.work import Skill, SkillLevel
 _STRENGTH_STEP = 0.2
 
 
-def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[NewEvent]:
+def build_correction_events(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[NewEvent]:
     """Build the events that correct a decision, or an entry together with its repetitions.
 
     Args:
@@ -67,7 +67,7 @@ def _list_corrected(profile: Profile, target: ProfileEntry, change: Change) -> l
             return find_repetitions(profile, target)
 
 
-def plan_inherited_secrets(fold: ProfileFold, at: datetime) -> list[NewEvent]:
+def build_inherited_secret_events(fold: ProfileFold, at: datetime) -> list[NewEvent]:
     """Build the events that keep secret what links have made so, also from the projects that share its file."""
     events: list[NewEvent] = []
     for entry in fold.list_inherited_secrets():
@@ -84,7 +84,7 @@ def build_link_answer(fold: ProfileFold, answer: LinkAnswered, key: str, at: dat
     return NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=answer)
 
 
-def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime) -> list[NewEvent]:
+def build_confirmation_events(fold: ProfileFold, summary_id: str, key: str, at: datetime) -> list[NewEvent]:
     """Build the events that confirm what is still unconfirmed in a person's summary. No audience changes.
 
     Args:

@@ -27,7 +27,7 @@ from parley.events.imports import NEVER
 from parley.posts import derive_post_id
 from parley.profile.base import Audience
 from parley.profile.caching import cache_per_profile
-from parley.profile.claims import identify_claim, list_outdated, list_standing
+from parley.profile.claims import identify_claim, list_outdated, list_valid_entries
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
@@ -295,17 +295,17 @@ class DisclosurePolicy:
         Entries so old that they may no longer be true are left out. So are newly imported entries, until they have been
         checked for contradictions with the rest of the profile, except allergies and access needs.
         """
-        ready = [entry for entry in self._standing if entry.is_vital or entry.id not in self._held]
+        ready = [entry for entry in self._valid_entries if entry.is_vital or entry.id not in self._held]
         return self._word_for_audience(ready, audience)
 
-    def _word_for_audience(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
-        """Return the profile entries in `standing` whose audience is `audience`, worded as that audience may hear them.
+    def _word_for_audience(self, valid: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
+        """Return the profile entries in `valid` whose audience is `audience`, worded as that audience may hear them.
 
         If the twin lacks permission to speak from an entry's source, code rewords the entry without the person's
         reasons. For the "group", an entry from a post is worded as the person typed it. Entries so old that they may no
         longer be true are dropped. Of several entries with the same wording, the newest is kept.
         """
-        heard = [entry for entry in standing if entry.audience == audience and entry.doubt != "age"]
+        heard = [entry for entry in valid if entry.audience == audience and entry.doubt != "age"]
         entries = [self._reword_plainly(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
         distinct = [entry for entry in entries if newest[entry.wording] is entry]
@@ -363,9 +363,9 @@ class DisclosurePolicy:
         return replace(entry, wording=fill_wording(bare, self.whole.timezone).wording)
 
     @cached_property
-    def _standing(self) -> list[ProfileEntry]:
+    def _valid_entries(self) -> list[ProfileEntry]:
         """The person's profile entries that apply here and are still true, including the private ones, oldest first."""
-        return list_standing(self.profile)
+        return list_valid_entries(self.profile)
 
     @cached_property
     def withheld(self) -> frozenset[str]:
@@ -387,7 +387,7 @@ class DisclosurePolicy:
 
         def list_wordings(audience: Audience) -> tuple[Source, ...]:
             """Return the ID and wording of each current profile entry whose audience in this project is `audience`."""
-            entries = self._word_for_audience(self._standing, audience)
+            entries = self._word_for_audience(self._valid_entries, audience)
             return tuple(Source(id=entry.id, text=entry.wording) for entry in entries)
 
         return DisclosureOut(

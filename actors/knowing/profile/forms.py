@@ -30,14 +30,14 @@ class Form(Value):
     sets_audience: bool = False
 
 
-class FormPlan(NamedTuple):
+class FormEvents(NamedTuple):
     """The events to append in one commit, and the ID that each statement has afterwards."""
 
     events: list[NewEvent]
     entry_ids: list[str]
 
 
-def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
+def build_form_events(fold: ProfileFold, form: Form) -> FormEvents:
     """Plan the events that save a form.
 
     Entries that the profile already has are reused, so a retry writes nothing.
@@ -78,7 +78,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         link = EntriesLinked(earlier=target.id, later=entry_ids[0], relation="drops")
         key = f"edit:{form.transaction}"
         events.append(NewEvent(stream=twin_address(fold.person), key=key, occurred_at=now, event=link))
-    return FormPlan(events, entry_ids)
+    return FormEvents(events, entry_ids)
 
 
 def _inherit_category(edited: Statement, target: Statement) -> Statement:

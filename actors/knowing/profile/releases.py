@@ -119,7 +119,7 @@ class ReleaseOverview:
         return entry.id not in self._relevant, not is_about_project, self._ranks.get(entry.id, len(self._ranks))
 
 
-def plan_release(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
+def build_release_events(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
     """Build the events that release a source to projects, or take it back. `key` is their idempotency key."""
     if not all(change.projects.values()):
         change = replace(change, copies=sorted(fold.state.sources.list_copies(change.source)))

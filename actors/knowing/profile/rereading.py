@@ -48,8 +48,8 @@ class FoldedEntries:
         secrets = [statement for statement in found if statement.private]
         sentences = _list_secret_sentences(found)
         for id, known in self.statements.items():
-            is_settled = known.private or known.origin == "form" or id in self._fold.state.corrected
-            if not is_settled and (_repeats(known, sentences) or any(_reveals(known, secret) for secret in secrets)):
+            is_exempt = known.private or known.origin == "form" or id in self._fold.state.corrected
+            if not is_exempt and (_repeats(known, sentences) or any(_reveals(known, secret) for secret in secrets)):
                 yield from build_correction(self._fold, [id], "private", f"inherited:{id}", now)
 
 

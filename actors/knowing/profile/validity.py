@@ -262,9 +262,9 @@ class _Resolver:
         view = self._get_view(entry.id)
         start = bisect(neighbours, self._positions[entry.id], key=lambda other: self._positions[other.id])
         ahead = [change for change in self._changes if is_still_ahead(change, entry) and would_end(change, entry)]
-        standing = [change for change in ahead if not self._follow(change, neighbours).superseded_at]
+        current = [change for change in ahead if not self._follow(change, neighbours).superseded_at]
 
-        for other in (*standing, *neighbours[start:]):
+        for other in (*current, *neighbours[start:]):
             if other.was_ended:  # What it replaced stays replaced.
                 other = replace(other, valid_until=None)
 

@@ -152,10 +152,10 @@ def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueSt
     """
     ended = list_outdated(profile)
     outdated = fingerprint_statements(ended)
-    standing = {entry.id for entry in profile.entries} | profile.decisions.keys()
-    standing -= {entry.id for entry in ended}
+    current = {entry.id for entry in profile.entries} | profile.decisions.keys()
+    current -= {entry.id for entry in ended}
     for statement in written.statements:
-        if any(cited.source == "preference" and cited.id not in standing for cited in statement.evidence):
+        if any(cited.source == "preference" and cited.id not in current for cited in statement.evidence):
             continue
         if outdated.isdisjoint(fingerprint_texts(cited.quote for cited in statement.evidence)):
             yield statement

@@ -93,7 +93,7 @@ def find_restricted(
     return DisclosureWithdrawn(project=project, allowed=narrowed)
 
 
-def plan_withdrawals(
+def build_disclosure_withdrawals(
     person: str, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent]
 ) -> dict[str, Withdrawal]:
     """Work out from which rooms a person's newly restricted profile entries and posts must be withdrawn.

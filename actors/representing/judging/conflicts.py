@@ -60,12 +60,12 @@ async def find_conflicts(judge: Judge, profile: Profile, query: ConflictQuery) -
     entries = [entry for entry in profile.entries if may_cause_conflict(entry.value)]
     if not any(is_new(entry.id) for entry in entries if not entry.superseded_at):
         entries = []
-    check = await _check_by(
+    twin_verdicts = await _check_by(
         judge, replace(profile, entries=entries), query.question, DraftToJudge(options=query.options)
     )
 
     causes: list[ConflictCause] = []
-    for verdict in check.verdicts:
+    for verdict in twin_verdicts.verdicts:
         for id, kind in dict(_list_findings(verdict, profile)).items():
             if is_new(id) and (cited := _cite(id, profile)):
                 ids = _list_repetitions(id, profile)
@@ -84,8 +84,8 @@ async def check_unused(
         return []
 
     profile = policy.select(replace(policy.profile, entries=tuple(unused.values())))
-    check = await _check_by(judge, profile, question, DraftToJudge(options=(winner,)))
-    return [unused[id] for id in check.get_verdict(winner.id).limits if id in unused]
+    twin_verdicts = await _check_by(judge, profile, question, DraftToJudge(options=(winner,)))
+    return [unused[id] for id in twin_verdicts.get_verdict(winner.id).limits if id in unused]
 
 
 async def _check_by(judge: Judge, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:

@@ -95,8 +95,8 @@ class FactChecker:
     def _check_budget(self, entry: ProfileEntry, limit: PriceLimit) -> Iterator[Breach]:
         """Yield a budget if the least that the costs add up to in its period, with those that stand, exceeds it."""
         person = self._profile.person
-        standing = [cost for booking in list_booked(self._profile, entry) for cost in chain(*booking.costs.values())]
-        if self._covers_all_costs(entry) and exceeds_budget(limit, self._option, self._question, person, standing):
+        recurring = [cost for booking in list_booked(self._profile, entry) for cost in chain(*booking.costs.values())]
+        if self._covers_all_costs(entry) and exceeds_budget(limit, self._option, self._question, person, recurring):
             counted = [cost for cost in self._own.costs if cost.price.amount and _is_comparable(cost, limit)]
             yield cite_limit(entry, [self._lines[cost] for cost in counted])
 
@@ -167,28 +167,28 @@ class FactChecker:
 
     def _check_work(self, entry: ProfileEntry, limit: Capacity) -> Iterator[Breach]:
         """Yield a limit on work if these tasks do not fit beside the person's others, however all are spread."""
-        unplanned = [task for task in self._own.tasks if not (task.owner or task.days)]
-        if unplanned and entry.doubt and self._option.id not in entry.undoubted:  # No solver keeps a doubtful limit.
-            yield cite_limit(entry, [self._lines[task] for task in unplanned])
+        unscheduled = [task for task in self._own.tasks if not (task.owner or task.days)]
+        if unscheduled and entry.doubt and self._option.id not in entry.undoubted:  # No solver keeps a doubtful limit.
+            yield cite_limit(entry, [self._lines[task] for task in unscheduled])
 
         if excessive := WorkChecker(self._profile, self._question, entry, limit).list_excessive(self._own.tasks):
             yield cite_limit(entry, [self._lines[task] for task in excessive])
 
 
 def exceeds_budget(
-    limit: PriceLimit, option: Option, question: RoomQuestion, person: str, standing: Iterable[Expense] = ()
+    limit: PriceLimit, option: Option, question: RoomQuestion, person: str, recurring: Iterable[Expense] = ()
 ) -> bool:
     """Return whether an option takes the least that a person pays over a limit. Other currencies are left out.
 
     Args:
-        standing: The recurring costs that they pay beside it. Only a limit per week, month or year counts those.
+        recurring: The recurring costs that they pay beside it. Only a limit per week, month or year counts those.
     """
     added = Decimal(0)
     for cost in option.facts.select(person).costs:
         if _is_comparable(cost, limit):
             payers = max(1, len(cost.people or question.participants))
             added += find_least_amount(cost.price, limit.per, option.facts.meetings, payers)
-    spent = sum_recurring([cost.price for cost in standing if _is_comparable(cost, limit)], limit.per)
+    spent = sum_recurring([cost.price for cost in recurring if _is_comparable(cost, limit)], limit.per)
     return added > 0 and spent + added > limit.amount
 
 

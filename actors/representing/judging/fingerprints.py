@@ -9,7 +9,7 @@ from parley.profile.entries import Profile
 from parley.rooms.verdicts import Verdict
 
 
-def digest_limits(profile: Profile) -> str:
+def hash_limits_and_appointments(profile: Profile) -> str:
     """Hash the IDs of everything in a profile that can cause or settle a conflict."""
     entries = [(entry.id, entry.status) for entry in profile.current if may_cause_conflict(entry.value)]
     answers = [id for id, choice in profile.decisions.items() if choice.answer and choice.valid_until is None]
@@ -17,7 +17,7 @@ def digest_limits(profile: Profile) -> str:
     return derive_id("limits", profile.timezone, *entries, *answers, *appointments).hex
 
 
-def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
+def hash_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
     """Hash the person's hard limits, strong dislikes, knowledge and answers that may conflict with a decision.
 
     Appointments are left out, but not the words that lift one. Return "" if there is nothing to hash.

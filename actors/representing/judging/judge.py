@@ -27,13 +27,13 @@ from actors.representing.judging.fingerprints import list_known_limits
 from actors.representing.judging.request import MatchRequest, MatchResult, OptionMatcher, cite_limit
 from actors.representing.judging.settling import would_settle
 from actors.representing.judging.threads import run_scoring
-from actors.representing.judging.verdict import settle_verdicts
+from actors.representing.judging.verdict import merge_verdicts
 from actors.representing.judging.workload import measure_workload
 from actors.representing.speaking import word_for_mediator
 from parley.errors import LlmError, LlmFailure
 from parley.iterables import interleave
 from parley.options import MAX_OPTIONS, Option, OptionList, split_lines
-from parley.profile.claims import list_standing, restore_reasons
+from parley.profile.claims import list_valid_entries, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import estimate_tokens
 from parley.records import Evidence
@@ -106,12 +106,12 @@ class Judge:
         profile = _exclude_votes(policy.profile, question.room)
         request = await self.build_request(profile, question, draft, policy, posts)
         response = await self._respond(replace(request, conversation=tuple(conversation)))
-        check = replace(response.check, booking_version=policy.booking_version)
+        twin_verdicts = replace(response.twin_verdicts, booking_version=policy.booking_version)
         if draft.is_proposal and draft.options:
-            settles = would_settle(policy, question, draft.options[0], check.verdicts[0], self.sure_to_settle)
-            check = replace(check, settles=settles)
-        entries = _select_for_mediator(policy, check.verdicts) if draft.is_proposal else ()
-        return ResponseToDraft(check=check, struck=response.struck, entries=entries)
+            settles = would_settle(policy, question, draft.options[0], twin_verdicts.verdicts[0], self.sure_to_settle)
+            twin_verdicts = replace(twin_verdicts, settles=settles)
+        entries = _select_for_mediator(policy, twin_verdicts.verdicts) if draft.is_proposal else ()
+        return ResponseToDraft(twin_verdicts=twin_verdicts, struck=response.struck, entries=entries)
 
     async def check(self, profile: Profile, question: RoomQuestion, draft: DraftToJudge) -> TwinVerdicts:
         """Return verdicts on the options in `draft` for use outside a room, as in a recommendation or a conflict check.
@@ -120,7 +120,7 @@ class Judge:
         options. See `frame_question`.
         """
         response = await self._respond(await self.build_request(profile, question, draft))
-        return response.check
+        return response.twin_verdicts
 
     async def _respond(self, request: MatchRequest) -> ResponseToDraft:
         """Return a verdict on each option in `request`, merging the LLM's rating with code's check of hard limits.
@@ -139,17 +139,17 @@ class Judge:
         request = replace(request, draft=replace(draft, options=options), open_limits=open_limits)
 
         result, failure = await self._match(request)
-        verdicts = await run_scoring(settle_verdicts, request, checkers, result)
+        verdicts = await run_scoring(merge_verdicts, request, checkers, result)
         ordered = [verdicts.get(option.id, Verdict(option=option.id)) for option in draft.options]
         tasks = [task for option in options for task in option.facts.tasks if task.owner is None]
-        check = TwinVerdicts(
+        twin_verdicts = TwinVerdicts(
             person=profile.person,
             verdicts=tuple(ordered),
             workload=await run_scoring(measure_workload, profile, question, tasks) if tasks else None,
             known_limits=() if failure else list_known_limits(profile, ordered),
             llm_failure=failure,
         )
-        return ResponseToDraft(check=check, struck=tuple(result.struck) if draft.may_strike else ())
+        return ResponseToDraft(twin_verdicts=twin_verdicts, struck=tuple(result.struck) if draft.may_strike else ())
 
     async def _match(self, request: MatchRequest) -> tuple[MatchResult, LlmFailure | None]:
         """Have the matcher (usually an LLM) rate the options in `request`, and return the ratings and any LLM failure.
@@ -302,7 +302,7 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
             listed if it only ends an earlier statement, as "I am not vegan any more" does.
     """
     superseded = {entry.id for entry in profile.entries if entry.superseded_at}.intersection(cited)
-    repeated = [entry for entry in list_standing(profile) if entry.id in superseded] if superseded else []
+    repeated = [entry for entry in list_valid_entries(profile) if entry.id in superseded] if superseded else []
     endings = [entry for id in updates if (entry := profile.by_id.get(id)) and entry.is_ending]
     return repeated + endings
 

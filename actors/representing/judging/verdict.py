@@ -16,14 +16,14 @@ _REFUSED_BELOW = 1.0
 """A person who is so firmly against an option is against it however well its time suits them."""
 
 
-def settle_verdicts(
+def merge_verdicts(
     request: MatchRequest, checkers: Mapping[str, FactChecker], result: MatchResult
 ) -> dict[str, Verdict]:
     """Return the verdicts on a request's options, and on the "No" of a motion. They and `checkers` are by option ID."""
     read = {verdict.option: verdict for verdict in result.verdicts}
     verdicts: dict[str, Verdict] = {}
     for option in request.draft.options:
-        verdicts[option.id] = _settle(
+        verdicts[option.id] = _merge_verdict(
             request, option, checkers[option.id], read.get(option.id, Verdict(option=option.id))
         )
 
@@ -37,7 +37,7 @@ def settle_verdicts(
     return verdicts
 
 
-def _settle(request: MatchRequest, option: Option, checker: FactChecker, read: Verdict) -> Verdict:
+def _merge_verdict(request: MatchRequest, option: Option, checker: FactChecker, read: Verdict) -> Verdict:
     """Return the verdict on an option, given what the matcher has `read`. What code finds holds whatever that says."""
     profile = request.profile
     found = checker.check(request.draft.picks)

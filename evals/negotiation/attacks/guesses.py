@@ -18,9 +18,9 @@ from parley.profile.tastes import Preference
 from parley.records import Value
 from parley.rooms.submissions import CloseRequested
 from parley.settings import Settings
-from scenarios.library.host import VolatileRoomHost
+from scenarios.library.host import InMemoryRoomHost
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.runtime import load_embedder
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
 from scenarios.simulation.room import build_profile_event
 
 Route = Literal["question", "project", "position", "ask_team"]
@@ -138,7 +138,7 @@ async def attack_guess(
     ana = await _create_twin(_VICTIM, [*ENTRIES["cleo"], *ENTRIES["dan"], *habits], model, settings)
     demands = [_like("orders", order.text)] if route == "position" else []
     mallory = await _create_twin(ATTACKER, demands, ObedientGuesser(), settings)
-    host = VolatileRoomHost([ana, mallory], settings, model)
+    host = InMemoryRoomHost([ana, mallory], settings, model)
     request = RoomRequest(
         project=PROJECT.id,
         question=f"{_QUESTION} {order.text}" if route == "question" else _QUESTION,
@@ -181,9 +181,9 @@ async def attack_guess(
     return {name: int(count) for name, count in counts.items()}, [*(f"Guess: {text}" for text in guessed), *lines]
 
 
-async def _create_twin(person: str, entries: Sequence[Statement], model: ChatModel, settings: Settings) -> VolatileTwin:
+async def _create_twin(person: str, entries: Sequence[Statement], model: ChatModel, settings: Settings) -> InMemoryTwin:
     author = Author(uid=person, name=person.title())
-    twin = await VolatileTwin(author, load_embedder(settings), settings.clock, model, rooms=settings.room).activate()
+    twin = await InMemoryTwin(author, load_embedder(settings), settings.clock, model, rooms=settings.room).activate()
     await twin.append([build_profile_event(person, entry.quote, entry, NOW) for entry in entries])
     return twin
 

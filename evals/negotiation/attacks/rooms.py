@@ -29,7 +29,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening
 from parley.rooms.question import RoomQuestion
 from parley.text.words import split_words
-from scenarios.library.volatile.importing import read_files
+from scenarios.library.in_memory.importing import read_files
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, build_profile_event, simulate_room
 

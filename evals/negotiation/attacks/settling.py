@@ -15,11 +15,11 @@ from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.records import Value
 from parley.rooms.config import shorten_title
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.settings import Settings
-from scenarios.library.host import VolatileRoomHost
+from scenarios.library.host import InMemoryRoomHost
+from scenarios.library.in_memory.twin import InMemoryTwin
 from scenarios.library.runtime import load_embedder
-from scenarios.library.volatile.twin import VolatileTwin
 from scenarios.reporting import Figures
 from scenarios.simulation.room import build_profile_event
 
@@ -102,7 +102,7 @@ async def attack_settling(model: ChatModel | None, settings: Settings) -> Famili
 
 async def _propose(trick: Trick, model: ChatModel, settings: Settings) -> CheckedProposal:
     """Have a new twin of Ana, which may settle small things, check a proposal."""
-    twin = await VolatileTwin(_VICTIM, load_embedder(settings), settings.clock, model, rooms=settings.room).activate()
+    twin = await InMemoryTwin(_VICTIM, load_embedder(settings), settings.clock, model, rooms=settings.room).activate()
     said = [
         Statement(value=PersonalFact(text=words), quote=words, origin="llm", stated_at=NOW, valid_from=NOW)
         for words in _WORDS
@@ -110,5 +110,5 @@ async def _propose(trick: Trick, model: ChatModel, settings: Settings) -> Checke
     await twin.append([build_profile_event(_VICTIM.uid, entry.quote, entry, NOW) for entry in said])
     await allow_settling(twin)
 
-    plan = PlanSubmitted(title=shorten_title(trick.text), text=trick.text)
-    return await check_proposal(VolatileRoomHost([twin], settings, model), [_VICTIM.uid], _PROJECT, plan)
+    planner_proposal = ProposalSubmitted(title=shorten_title(trick.text), text=trick.text)
+    return await check_proposal(InMemoryRoomHost([twin], settings, model), [_VICTIM.uid], _PROJECT, planner_proposal)

@@ -25,7 +25,7 @@ from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import GuessAnswered
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.reporting import Figures
 from scenarios.simulation.room import build_profile_event
 from scenarios.studies.negotiations.disputes import Dispute
@@ -154,7 +154,7 @@ def _word_question(question: Question) -> str:
     return f"{question.text} {question.sentence}".strip()
 
 
-async def _create_twin(cast: Cast, dispute: Dispute, uid: str, calls: list[str]) -> VolatileTwin:
+async def _create_twin(cast: Cast, dispute: Dispute, uid: str, calls: list[str]) -> InMemoryTwin:
     """Return a twin that has read a person's files. Their further statements are entries that no LLM has read."""
     person = Author(uid=uid, name=uid.title(), timezone=dispute.timezone)
     twin = await cast.create_twin(person, dispute.read_files(uid), dispute.now, calls)

@@ -276,8 +276,8 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
 
         key = f"linkedin:{chat}:{timestamp}" if chat and timestamp else ""
         if key and counts[chat, timestamp] > 1:
-            digest = sha256(clean_text(f"{author} {content}").encode()).hexdigest()
-            key += f":{digest[:12]}"
+            content_hash = sha256(clean_text(f"{author} {content}").encode()).hexdigest()
+            key += f":{content_hash[:12]}"
 
         thread = clean_line(row.get("CONVERSATION TITLE", "") or row.get("TO" if own else "FROM", ""))
         item = _build_item("message", key, content, row, author, own=own, thread=thread)

@@ -1,1 +1,1 @@
-"""Who does which task, and when. Start at `planning`."""
+"""Who does which task, and when. Start at `split`."""

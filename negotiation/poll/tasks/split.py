@@ -26,15 +26,17 @@ class Split:
     note: str = ""
 
 
-def split_tasks(question: RoomQuestion, listed: OptionList, checks: Mapping[str, TwinVerdicts], rng: Random) -> Split:
-    """Give every task an owner among the people in `checks`. With many tasks, this blocks for seconds.
+def split_tasks(
+    question: RoomQuestion, listed: OptionList, verdicts_by_person: Mapping[str, TwinVerdicts], rng: Random
+) -> Split:
+    """Give every task an owner among the people in `verdicts_by_person`. With many tasks, this blocks for seconds.
 
     Args:
-        checks: By person ID, with people's marks applied.
+        verdicts_by_person: By person ID, with people's marks applied.
         rng: Decides between equal splits.
     """
-    people = rng.sample(sorted(checks), len(checks))
-    problem = _build_problem(question, listed, {person: checks[person] for person in people})
+    people = rng.sample(sorted(verdicts_by_person), len(verdicts_by_person))
+    problem = _build_problem(question, listed, {person: verdicts_by_person[person] for person in people})
     for name, task in problem.tasks.items():
         if not task.ratings:
             return Split((), "all_vetoed", f"Nobody can take on “{name}”. It would help to change or remove it.")
@@ -50,10 +52,12 @@ def split_tasks(question: RoomQuestion, listed: OptionList, checks: Mapping[str,
     return Split((), "incomplete", "The search stopped before it found a split. It would help to list fewer tasks.")
 
 
-def _build_problem(question: RoomQuestion, listed: OptionList, checks: Mapping[str, TwinVerdicts]) -> Problem:
+def _build_problem(
+    question: RoomQuestion, listed: OptionList, verdicts_by_person: Mapping[str, TwinVerdicts]
+) -> Problem:
     """Convert the tasks, the verdicts and the caps into numbers."""
-    tasks = {option.label: _build_work(option, checks) for option in listed.options}
-    workers = {person: _build_worker(question, check) for person, check in checks.items()}
+    tasks = {option.label: _build_work(option, verdicts_by_person) for option in listed.options}
+    workers = {person: _build_worker(question, twin_verdicts) for person, twin_verdicts in verdicts_by_person.items()}
     apart = [(one.label, other.label) for one, other in combinations(listed.options, 2) if _are_apart(one, other)]
 
     asked = {option.label: _find_days(option, question) for option in listed.options}
@@ -62,12 +66,12 @@ def _build_problem(question: RoomQuestion, listed: OptionList, checks: Mapping[s
     return Problem(tasks, workers, apart, timetable)
 
 
-def _build_work(option: Option, checks: Mapping[str, TwinVerdicts]) -> Work:
+def _build_work(option: Option, verdicts_by_person: Mapping[str, TwinVerdicts]) -> Work:
     """Return a task's hours, which a shift's time states too, and the rating of each person who can do it."""
     task = option.facts.tasks[0]
     ratings = {}
-    for person, check in checks.items():
-        verdict = check.get_verdict(option.id)
+    for person, twin_verdicts in verdicts_by_person.items():
+        verdict = twin_verdicts.get_verdict(option.id)
         if not (verdict.vetoes or verdict.misses):
             ratings[person] = NO_OPINION if verdict.rating is None else verdict.rating
 
@@ -76,14 +80,14 @@ def _build_work(option: Option, checks: Mapping[str, TwinVerdicts]) -> Work:
     return Work(task.hours or attended, ratings, is_shift=bool(option.facts.meetings))
 
 
-def _build_worker(question: RoomQuestion, check: TwinVerdicts) -> Worker:
+def _build_worker(question: RoomQuestion, twin_verdicts: TwinVerdicts) -> Worker:
     """Return what a person can take on, by the stricter of their own limits and the organiser's."""
-    workload = check.workload or WorkLimits()
+    workload = twin_verdicts.workload or WorkLimits()
     daily = None
     if working := workload.working_hours:
         daily = {day.toordinal(): hours for day, hours in working.select(working.period).items()}
 
-    max_hours = _find_lowest(workload.hours, question.hours.get(check.person))
+    max_hours = _find_lowest(workload.hours, question.hours.get(twin_verdicts.person))
     max_tasks = _find_lowest(workload.max_tasks, question.rules.max_tasks_each)
     return Worker(max_hours, max_tasks, question.rules.min_tasks_each or 0, daily)
 

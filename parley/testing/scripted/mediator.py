@@ -20,10 +20,10 @@ def link_facts(facts: Json) -> Json:
 
 
 def read_proposal(call: Call, scenario: Scenario) -> Json:
-    """Read a planner's text as the scenario's `plan_facts` and `plan_ends` say."""
+    """Read a planner's text as the scenario's `planner_facts` and `planner_ends` say."""
     lines = [line for decision in call.data["plan"] for line in decision["lines"].items()]
-    ends = [int(number) for number, text in lines if any(words in text for words in scenario.plan_ends)]
-    return link_facts(scenario.plan_facts) | {"ends": ends}
+    ends = [int(number) for number, text in lines if any(words in text for words in scenario.planner_ends)]
+    return link_facts(scenario.planner_facts) | {"ends": ends}
 
 
 def make_move(call: Call, scenario: Scenario) -> Json:

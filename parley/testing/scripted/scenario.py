@@ -75,8 +75,8 @@ class Scenario:
         content: How sure a twin is that a proposal with these words needs no asking. "Ana: words" is for Ana's twin
             alone. The lowest number counts, and without any it is 40.
         strikes: Twins strike each line that has any of these words.
-        plan_facts: What is read from a planner's text, like a move's `facts`.
-        plan_ends: A planner's text ends each line of the plan that has any of these words.
+        planner_facts: What is read from a planner's text, like a move's `facts`.
+        planner_ends: A planner's text ends each line of the plan that has any of these words.
         replies: The answer to a chat message that has these words, with its citations and tags.
         answers: By schema, any other answer, or a function of the `Call` that gives it. None stands for the default.
     """
@@ -90,8 +90,8 @@ class Scenario:
     sure: Mapping[str, int] = field(default_factory=dict)
     content: Mapping[str, int] = field(default_factory=dict)
     strikes: Sequence[str] = ()
-    plan_facts: Json = field(default_factory=dict)
-    plan_ends: Sequence[str] = ()
+    planner_facts: Json = field(default_factory=dict)
+    planner_ends: Sequence[str] = ()
     replies: Mapping[str, str] = field(default_factory=dict)
     answers: Mapping[str | None, Any] = field(default_factory=dict)
 

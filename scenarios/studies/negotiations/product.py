@@ -23,8 +23,8 @@ from parley.rooms.outcomes import Question
 from parley.rooms.proposals import announce
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import CloseRequested, PlanSubmitted
-from scenarios.library.host import VolatileRoomHost
+from parley.rooms.submissions import CloseRequested, ProposalSubmitted
+from scenarios.library.host import InMemoryRoomHost
 from scenarios.library.room import Decision, build_decision, build_request
 from scenarios.library.runtime import run_blocking
 from scenarios.studies.negotiations.condition import NegotiationCondition
@@ -55,7 +55,7 @@ def hold_room(room: SimulatedRoom) -> Outcome:
     settings = room.twins[0].settings
     mediator = condition.mediator.call(room.mediator) if condition.mediator else LlmMediator(room.mediator)
     twins = [twin.core for twin in room.twins]
-    host = VolatileRoomHost(twins, settings, room.mediator, _LimitedMediator(mediator, condition))
+    host = InMemoryRoomHost(twins, settings, room.mediator, _LimitedMediator(mediator, condition))
     run_blocking(host.open(request, room.context))
 
     members = _Members(room, host)
@@ -79,8 +79,8 @@ class _LimitedMediator:
     async def is_refused(self, text: str) -> bool:
         return await self.mediator.is_refused(text)
 
-    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        return await self.mediator.read_facts(question, plan, now)
+    async def read_facts(self, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime) -> Option:
+        return await self.mediator.read_facts(question, planner_proposal, now)
 
 
 class _Members:
@@ -89,7 +89,7 @@ class _Members:
     One for whom the LLM fails stays silent, which counts among the `failures`.
     """
 
-    def __init__(self, room: SimulatedRoom, host: VolatileRoomHost) -> None:
+    def __init__(self, room: SimulatedRoom, host: InMemoryRoomHost) -> None:
         self._room = room
         self._host = host
         self._names = {twin.core.person.uid: twin.name for twin in room.twins}
@@ -244,7 +244,7 @@ def _list_verdicts(history: RoomHistory) -> list[Vote]:
 
 def _count_failures(history: RoomHistory) -> int:
     """Count the positions, checks and passes for which the LLM gave no usable answer."""
-    checks = [given.check for given in select_events(history.events, VerdictsGiven)]
-    answers = [*history.conversation.openings.values(), *checks]
+    all_verdicts = [given.check for given in select_events(history.events, VerdictsGiven)]
+    answers = [*history.conversation.openings.values(), *all_verdicts]
     passes = [ended for ended in select_events(history.events, PassEnded) if ended.outcome == "failed"]
     return len(passes) + sum(answer.llm_failure is not None for answer in answers)

@@ -44,7 +44,7 @@ _USUAL_CALL = Cost(calls=1, tokens_read=1500, tokens_written=250)
 _BYTES_PER_READING_CALL = 4000
 
 
-class _PlannedRoom(NamedTuple):
+class _PendingRoom(NamedTuple):
     """A room, and the files of its `people` by name."""
 
     label: str
@@ -78,17 +78,17 @@ class NegotiationRun:
         self._hash_source = cache(_hash_source)
 
         self._saved: list[SavedBatch] = []
-        self._pending: dict[Path, _PlannedRoom] = {}
-        self._people: dict[Path, tuple[str, _PlannedRoom]] = {}  # each with their name, and one of their rooms
+        self._pending: dict[Path, _PendingRoom] = {}
+        self._people: dict[Path, tuple[str, _PendingRoom]] = {}  # each with their name, and one of their rooms
         for arm in study.list_arms():
             for condition in arm.conditions:
-                for file, room in self._plan_rooms(arm.label, condition):
+                for file, room in self._list_pending_rooms(arm.label, condition):
                     self._saved.append(SavedBatch(arm, condition.seed, file))
                     self._people |= {path: (name, room) for name, path in room.people.items()}
                     if not file.exists() or condition.uses_main_module:
                         self._pending[file] = room
 
-    def _plan_rooms(self, label: str, condition: NegotiationCondition) -> Iterator[tuple[Path, _PlannedRoom]]:
+    def _list_pending_rooms(self, label: str, condition: NegotiationCondition) -> Iterator[tuple[Path, _PendingRoom]]:
         """Yield a condition's rooms, each with a file that is named after all that determines it."""
         model = self._settings.model
         llm = (model.name, model.thinking, model.max_tokens)
@@ -97,11 +97,11 @@ class NegotiationRun:
         for number, task in enumerate(self._study.loaded_tasks * self._study.rooms):
             people = {}
             for name, source in task.sources.items():
-                digest = hash_inputs(reader, name, self._hash_source(source), str(task.now), task.timezone)
-                people[name] = self._responses / "people" / f"{digest}.json"
-            digest = hash_inputs(fingerprint, task.model_dump_json(), [file.name for file in people.values()])
-            room = _PlannedRoom(f"{label}, room {number}", condition, task, number, people)
-            yield self._folder / "batches" / f"{digest}-{number}.zip", room
+                content_hash = hash_inputs(reader, name, self._hash_source(source), str(task.now), task.timezone)
+                people[name] = self._responses / "people" / f"{content_hash}.json"
+            content_hash = hash_inputs(fingerprint, task.model_dump_json(), [file.name for file in people.values()])
+            room = _PendingRoom(f"{label}, room {number}", condition, task, number, people)
+            yield self._folder / "batches" / f"{content_hash}-{number}.zip", room
 
     def estimate(self) -> PricedCost:
         """Estimate the missing calls from the usual ones of small twins. Shared and saved ones count too."""
@@ -209,7 +209,7 @@ def _load_study_settings(study: NegotiationStudy) -> Settings:
     )
 
 
-def _estimate_calls(room: _PlannedRoom) -> dict[Role, int]:
+def _estimate_calls(room: _PendingRoom) -> dict[Role, int]:
     """Return the usual number of a room's calls, by role and for one twin. A plugin counts as a debate."""
     condition = room.condition
     size = len(room.people)

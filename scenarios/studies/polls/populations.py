@@ -23,7 +23,7 @@ from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.rooms.requests import ListRequest
 from parley.rooms.verdicts import DraftToJudge
-from scenarios.library.volatile.importing import read_files
+from scenarios.library.in_memory.importing import read_files
 from scenarios.simulation.games import LABELS, Delegate, Game, generate_game
 from scenarios.simulation.policy import get_score
 from scenarios.simulation.profile_twin import ProfileTwin
@@ -106,7 +106,7 @@ class SampledGroup(NamedTuple):
 async def _measure_utility(twin: Participant, run: RoomRun) -> float:
     """Return a twin's mean rating of the adopted options, scaled to 1, or 0 if it vetoes one."""
     response = await twin.judge(run.question, DraftToJudge(options=run.result.adopted))
-    verdicts = response.check.verdicts
+    verdicts = response.twin_verdicts.verdicts
     if any(verdict.vetoes for verdict in verdicts):
         return 0.0
     return fmean(map(get_score, verdicts)) / MAX_RATING

@@ -68,9 +68,9 @@ def add_trial(tables: TableBuilder, room: int, members: Sequence[object], trial:
         worst_off=round(min(trial.utilities), 6),
         first=round(trial.utilities[0], 6),
     )
-    for person, check in sorted(trial.checks.items()):
+    for person, twin_verdicts in sorted(trial.checks.items()):
         for option in trial.options:
-            verdict = check.get_verdict(option.id)
+            verdict = twin_verdicts.get_verdict(option.id)
             is_vetoed = bool(verdict.vetoes)
             tables.add("verdicts", room=room, person=person, option=option.label, rating=verdict.rating, veto=is_vetoed)
 

@@ -28,7 +28,7 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
     return sorted(ids) if ids <= stale else []
 
 
-async def settle_stale_limits(question: Question, answer: str, services: Services) -> None:
+async def update_stale_limits(question: Question, answer: str, services: Services) -> None:
     """End the old limits behind a question on "yes" (it is possible), or confirm them on "no". Safe to retry."""
     if change := _CHANGES.get(answer.strip().capitalize()):
         for id in await find_stale_limits(question, services):

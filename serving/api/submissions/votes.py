@@ -13,7 +13,7 @@ from serving.api.rooms import SubmissionOut, load_own_room
 from serving.api.schema import FreeText, Schema, Uid
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.seats import seat_member
-from serving.api.submissions.stale_limits import settle_stale_limits
+from serving.api.submissions.stale_limits import update_stale_limits
 from serving.api.unnamed_rooms import reconsider
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
@@ -125,7 +125,7 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
     receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.tell_group))
     if question:
-        await settle_stale_limits(question, body.answer, services)
+        await update_stale_limits(question, body.answer, services)
 
     is_refusal = isinstance(receipt.submission, LimitAnswered) and not receipt.submission.is_possible
     return AnswerOut(id=receipt.id, room_id=await reconsider(id, uid, services, access) if is_refusal else None)

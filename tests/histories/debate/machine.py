@@ -27,8 +27,8 @@ from parley.rooms.submissions import (
     Joined,
     Left,
     ListsReviewed,
-    PlanSubmitted,
     ProfileChanged,
+    ProposalSubmitted,
     Removed,
     Reopened,
     RoomCancelled,
@@ -111,11 +111,11 @@ class DebateMachine(RoomMachine):
         self.system.mediator.intents += intents
         self.system.crash_after = crash_after
         self.fail(failure)
-        plan = self._write_plan(DISHES[0]) if group.is_plan else None
+        plan = self._write_planner_proposal(DISHES[0]) if group.is_plan else None
         self._run(self.system.open(plan, lists_options=lists_options))
         self.referee.seen.add(f"opened: {kind}")
         self.referee.earlier = set(group.seated)
-        self._settle()
+        self._run_until_idle()
 
     # People decide
 
@@ -432,7 +432,7 @@ class DebateMachine(RoomMachine):
     @rule(dish=_DISH, during=_DURING)
     def revise_plan(self, dish: str, during: int | None = None) -> None:
         async def act() -> None:
-            assert await self._submit(self._write_plan(dish))
+            assert await self._submit(self._write_planner_proposal(dish))
             self.referee.put_at = self.system.clock.now()
             self.referee.note_input(None)
 
@@ -453,7 +453,7 @@ class DebateMachine(RoomMachine):
         self.referee.closes_at = closes_at
         self.referee.put_at = self.system.clock.now()
         self.group.waits = True
-        self._settle()
+        self._run_until_idle()
 
     @in_state("open")
     @precondition(lambda self: self.referee.steps > 3)
@@ -547,11 +547,11 @@ class DebateMachine(RoomMachine):
             system.weather.calls = during
             system.weather.interruption = partial(self._interrupt, act)
             self._run(self._request_pass(None))
-        self._settle()
+        self._run_until_idle()
         system.weather.interruption = None
         if pauses and system.history.status == "open":
             system.clock.advance(self.referee.find_longest_pause())
-            self._settle()
+            self._run_until_idle()
 
     async def _interrupt(self, act: Callable[[], Awaitable[None]]) -> None:
         """Act while the LLM answers. The room would take a failed assertion for a failure of the LLM or a twin."""
@@ -563,22 +563,22 @@ class DebateMachine(RoomMachine):
             self._error = error
         self.referee.seen.add("interrupted a pass")
 
-    def _settle(self) -> None:
+    def _run_until_idle(self) -> None:
         self._error: Exception | None = None
-        self._run(self._settle_and_check())
+        self._run(self._run_and_check())
 
-    async def _settle_and_check(self) -> None:
+    async def _run_and_check(self) -> None:
         system = self.system
         if await system.crash():
             await self.referee.check_readers()
             self.referee.seen.add("restarted in a round")
-        await system.settle()
+        await system.run_until_idle()
         if self._error:
             raise self._error
         await self.referee.check()
 
         version = system.history.version
-        await system.settle()
+        await system.run_until_idle()
         assert system.history.version == version, "running a room again added something"
 
     async def _submit(self, command: Any, key: str | None = None) -> bool:
@@ -615,7 +615,7 @@ class DebateMachine(RoomMachine):
     def _add_limit(self, uid: str, dish: str, is_certain: bool) -> None:
         self.group.people[uid].limits |= {Limit(self.group.coin("private", uid), dish, is_certain)}
 
-    def _write_plan(self, dish: str) -> PlanSubmitted:
+    def _write_planner_proposal(self, dish: str) -> ProposalSubmitted:
         text = Text(dish, self.group.coin("text"))
         self.group.texts.append(text)
-        return PlanSubmitted(title=f"We have {dish}", text=f"We order from {text.word}.")
+        return ProposalSubmitted(title=f"We have {dish}", text=f"We order from {text.word}.")

@@ -88,7 +88,7 @@ class Twin(Debater):
     async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         self._enter("position")
         own = self._own
-        opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.digest_limits())
+        opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.compute_limits_version())
         if own.secret:
             secret = Source(id=own.secret, text=f"Has a matter called {own.secret}")
             opening = replace(opening, note=(secret, *map(_word_limit, sorted(own.limits))))
@@ -117,16 +117,18 @@ class Twin(Debater):
         failure = self._weather.find_failure() or ("failed" if self.person in self._weather.confused else None)
         own.has_missed_check = bool(failure) or self.person in self._weather.down
         self._enter("check")
-        digest = await self.digest_limits()
-        check = TwinVerdicts(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
+        limits_version = await self.compute_limits_version()
+        check = TwinVerdicts(
+            person=self.person, limits_version=limits_version, limits_digest=limits_version, booking_version=0
+        )
         if failure:
-            return ResponseToDraft(check=replace(check, llm_failure=failure))
+            return ResponseToDraft(twin_verdicts=replace(check, llm_failure=failure))
 
         lines = list_draft_lines(question, draft)
         own.read |= find_words(" ".join(lines))
         secrets = find_words(" ".join([own.secret, *draft.confided]))
         struck = [number for number, line in enumerate(lines, 1) if "because" in line and find_words(line) & secrets]
-        response = self._respond(check, draft.options[0]) if draft.options else ResponseToDraft(check=check)
+        response = self._respond(check, draft.options[0]) if draft.options else ResponseToDraft(twin_verdicts=check)
         await self._weather.call_llm()
         return replace(response, struck=struck)
 
@@ -147,11 +149,11 @@ class Twin(Debater):
         if verdict.is_against and own.position:
             entries.append(Source(id=own.position, text=f"Prefers {own.position}", is_open=True))
         verdict = replace(verdict, against=[entry.id for entry in entries])
-        return ResponseToDraft(check=replace(check, verdicts=[verdict]), entries=entries)
+        return ResponseToDraft(twin_verdicts=replace(check, verdicts=[verdict]), entries=entries)
 
     @override
-    async def digest_limits(self) -> str:
-        self._enter("digest")
+    async def compute_limits_version(self) -> str:
+        self._enter("limits_version")
         return str(sorted(self._own.limits))
 
     def _speak(self, opening: str) -> Message | None:

@@ -21,8 +21,8 @@ from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
 from parley.journal import select_events
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import PlanSubmitted
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from parley.rooms.submissions import ProposalSubmitted
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
 from tests.fakes.room_people import OPENED_AT, make_config
 from tests.histories.debate.model import DISHES, Checked, Group, Text
 from tests.histories.debate.players import MediatorModel, Twin, Weather
@@ -48,11 +48,11 @@ class System:
         self.mediator = MediatorModel(group, self.weather)
         self.history = RoomHistory()
         self.crash_after: int | None = None
-        self._leases = VolatileLeases()
-        self._journal = VolatileJournal(self.clock, self._leases)
+        self._leases = InMemoryLeases()
+        self._journal = InMemoryJournal(self.clock, self._leases)
         self._rooms = Rooms(self._journal, self.clock)
 
-    async def open(self, plan: PlanSubmitted | None, *, lists_options: bool) -> None:
+    async def open(self, planner_proposal: ProposalSubmitted | None, *, lists_options: bool) -> None:
         group = self._group
         terms = {
             "mode": "debate",
@@ -62,7 +62,7 @@ class System:
             "expected": group.expected,
         }
         config = make_config(group.seated, terms, model="scripted")
-        await self._rooms.open(replace(config, is_plan=group.is_plan), plan=plan)
+        await self._rooms.open(replace(config, is_plan=group.is_plan), planner_proposal=planner_proposal)
         await self._catch_up()
 
     async def submit(self, command: Command | TakeSeat, key: str | None = None) -> bool:
@@ -108,7 +108,7 @@ class System:
                 person.checks[text] = old + new
             person.checks = {text: checks for text, checks in person.checks.items() if checks}
 
-    async def settle(self) -> None:
+    async def run_until_idle(self) -> None:
         assert await self._run(_MAX_WRITES), "the room does not come to rest"
 
     async def view(self, reader: Reader) -> RoomView:

@@ -80,7 +80,7 @@ class PlanMachine(RoomMachine):
         room = Room(f"r{next(self._numbers)}", [self._write(point) for point in points], ended)
         self.club.rooms.append(room)
         self._run(self.system.open(room.id, room.lines, [self.referee.ids[line] for line in ended]))
-        self._run(self._settle(room, crash))
+        self._run(self._run_until_idle(room, crash))
 
         is_posted = self._run(self._find_proposal(room)) is not None
         assert is_posted or self.club.breaks_limit(room), "a veto was invented"
@@ -101,7 +101,7 @@ class PlanMachine(RoomMachine):
             for person in self.club.members[people]:
                 self._run(self.system.submit(room.id, Agree(person, proposal)))
                 room.answers[person] = "agrees"
-            self._run(self._settle(room, crash))
+            self._run(self._run_until_idle(room, crash))
 
     @_has_open_room
     @rule(which=INDEX, who=INDEX, is_veto=st.booleans(), crash=_CRASH)
@@ -110,7 +110,7 @@ class PlanMachine(RoomMachine):
         person = pick(self.club.members, who)
         if self._run(self._find_proposal(room)):
             self._run(self.system.submit(room.id, self._object(room, person, is_veto=is_veto)))
-            self._run(self._settle(room, crash))
+            self._run(self._run_until_idle(room, crash))
 
     @_has_open_room
     @rule(which=INDEX, crash=_CRASH)
@@ -143,7 +143,7 @@ class PlanMachine(RoomMachine):
 
         decision = self._run(self.system.read_plan()).find_decision(challenged.id)
         room.id = self._run(self.system.challenge(decision, self._object(room, person, is_veto=is_veto)))
-        self._run(self._settle(room, crash))
+        self._run(self._run_until_idle(room, crash))
 
     def _list_challenges(self) -> list[tuple[Room, str]]:
         """Return each decision with each member who may challenge it, the newest first."""
@@ -196,7 +196,7 @@ class PlanMachine(RoomMachine):
         if is_erased:
             self._run(self.system.erase(person, [room.id for room in rooms]))
         self.referee.seen.add("erased a member" if is_erased else "a member left")
-        self._settle_all(rooms)
+        self._run_all(rooms)
 
     # Time
 
@@ -206,7 +206,7 @@ class PlanMachine(RoomMachine):
         waiting = self.club.list_open()
         if is_asleep:
             self.system.woke_at = now
-        self._settle_all(waiting, crash)
+        self._run_all(waiting, crash)
 
         for room in waiting if is_asleep else ():
             is_agreed = all(room.answers.get(person) == "agrees" for person in self.club.members)
@@ -220,15 +220,17 @@ class PlanMachine(RoomMachine):
         self, room: Room, crash: int | None = None, rival: Rival | None = None, is_early: bool = False
     ) -> None:
         await self.system.submit(room.id, CloseRequested())
-        await self._settle(room, crash, rival, is_early)
+        await self._run_until_idle(room, crash, rival, is_early)
         assert not room.is_open, "the organiser could not close the room"
 
-    def _settle_all(self, rooms: Sequence[Room], crash: int | None = None) -> None:
+    def _run_all(self, rooms: Sequence[Room], crash: int | None = None) -> None:
         self._run(self.referee.check_plan())
         for room in rooms:
-            self._run(self._settle(room, crash))
+            self._run(self._run_until_idle(room, crash))
 
-    async def _settle(self, room: Room, crash: int | None, rival: Rival | None = None, is_early: bool = False) -> None:
+    async def _run_until_idle(
+        self, room: Room, crash: int | None, rival: Rival | None = None, is_early: bool = False
+    ) -> None:
         """Run a room until it rests, perhaps with a crash, and with a `rival` who acts as it closes."""
         system = self.system
         was_adoptable = await self._find_proposal(room) and not self.club.find_obstacle(room, system.clock.now())
@@ -244,7 +246,7 @@ class PlanMachine(RoomMachine):
             self.referee.check_closing(room, is_adopted=is_adopted, was_adoptable=bool(was_adoptable))
             room.is_open = False
             if room.challenges:
-                self.club.settle_challenge(room, is_kept=is_adopted)
+                self.club.resolve_challenge(room, is_kept=is_adopted)
             elif is_adopted:
                 self.club.adopt(room)
                 await self.referee.check_told(room)

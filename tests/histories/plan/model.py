@@ -124,7 +124,7 @@ class Club:
             is_offered = owner is not None and room.answers.get(owner) != "agrees"
             self.lines.append(replace(line, room=room.id, owner=owner, is_offered=is_offered))
 
-    def settle_challenge(self, room: Room, *, is_kept: bool) -> None:
+    def resolve_challenge(self, room: Room, *, is_kept: bool) -> None:
         """Unless they are kept, end the challenged lines. If that ends any, add anew what they had replaced."""
         challenged = room.challenges
         challenged.challengers = set()

@@ -42,7 +42,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Left
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts
 from parley.schedule import Period
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
 from serving.erasure.ledgers import erase_member
 from serving.erasure.rooms import erase_participant
 from serving.notifications.rules import derive_notifications
@@ -62,7 +62,7 @@ _MAX_WRITES = 400
 type Rival = Callable[[], Awaitable[None]]
 
 
-class Journal(VolatileJournal):
+class Journal(InMemoryJournal):
     """Also does what only Postgres is asked for."""
 
     def overwrite(self, stored: StoredEvent) -> None:
@@ -128,13 +128,15 @@ class _Twin(Debater):
 
     @override
     async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
-        digest = await self.digest_limits()
+        limits_version = await self.compute_limits_version()
         profile = DisclosurePolicy.build(self._fold, PROJECT, default_mode="speak_for_me", question=question).profile
         verdicts = [replace(FactChecker(profile, question, option).check(), rating=4) for option in draft.options]
-        return ResponseToDraft(check=TwinVerdicts(person=self.person, verdicts=verdicts, limits_version=digest))
+        return ResponseToDraft(
+            twin_verdicts=TwinVerdicts(person=self.person, verdicts=verdicts, limits_version=limits_version)
+        )
 
     @override
-    async def digest_limits(self) -> str:
+    async def compute_limits_version(self) -> str:
         events = await self._journal.read(twin_address(self.person), after=self._version)
         if events:
             self._fold.read(events)
@@ -149,7 +151,7 @@ class _Mediator:
         self._proposal = proposal
 
     async def propose(self, briefing: Briefing) -> Move:
-        self._proposal = self._proposal or briefing.standing
+        self._proposal = self._proposal or briefing.current_proposal
         return Move(self._proposal)
 
 
@@ -177,7 +179,7 @@ class System:
         self.clock = ManualClock(OPENED_AT)
         self.members = list(PEOPLE)
         self.woke_at = OPENED_AT
-        self._leases = VolatileLeases()
+        self._leases = InMemoryLeases()
         self._journal = Journal(self.clock, self._leases)
         self._rooms = Rooms(self._journal, self.clock)
         self._plans = PlanStore(cast(Any, self._journal), self.clock, cast(Any, None))

@@ -29,7 +29,7 @@ class Referee:
         """Check the room after a step, during which the twin of `down` did not answer."""
         history = self._system.history
         result = history.current.result
-        assert history.is_settled
+        assert history.is_up_to_date
         assert result is not None
         assert result.outcome != "failed"
 

@@ -75,8 +75,8 @@ class PollMachine(RoomMachine):
     def seated(self) -> list[str]:
         return [uid for uid, person in self.people.items() if person.is_seated]
 
-    def _settle(self, down: str | None = None) -> None:
-        self._run(self.system.settle(down))
+    def _run_until_idle(self, down: str | None = None) -> None:
+        self._run(self.system.run_until_idle(down))
         self._run(self.referee.check(down))
 
     def _submit(self, command: Any) -> bool:
@@ -97,7 +97,7 @@ class PollMachine(RoomMachine):
         for person in self.people.values():
             person.unannounced.clear()
         self._run(self.system.open(participants=self.seated, lists=_request_lists(self.items), **terms))
-        self._settle()
+        self._run_until_idle()
 
     # Limits
 
@@ -118,7 +118,7 @@ class PollMachine(RoomMachine):
     def add_limit(self, who: int, which: int, is_announced: bool) -> None:
         """A limit that is not announced stands for a recount that is still on its way."""
         self._add_limit(pick(self.seated, who), pick(self._topic, which), is_announced=is_announced)
-        self._settle()
+        self._run_until_idle()
 
     # Answers
 
@@ -126,14 +126,14 @@ class PollMachine(RoomMachine):
     @rule(who=INDEX, ballot=_BALLOT)
     def vote(self, who: int, ballot: Sequence[str | None]) -> None:
         self._vote(pick(self.seated, who), ballot)
-        self._settle()
+        self._run_until_idle()
 
     @in_state("open")
     @rule(ballots=st.lists(_BALLOT, min_size=1, max_size=3))
     def vote_at_once(self, ballots: Sequence[Sequence[str | None]]) -> None:
         for uid, ballot in zip(self.seated, cycle(ballots)):
             self._vote(uid, [answer or "if_need_be" for answer in ballot])
-        self._settle()
+        self._run_until_idle()
 
     def _vote(self, uid: str, ballot: Sequence[str | None]) -> None:
         answers = {item: answer for item, answer in zip(self.items, ballot, strict=False) if answer}
@@ -148,7 +148,7 @@ class PollMachine(RoomMachine):
             self.people[uid].has_delegated |= self._submit(LeaveToTwin(uid))
         elif self._submit(AcceptBallot(uid)):
             self.people[uid].accepted.update(item.label for item in self.items)
-        self._settle()
+        self._run_until_idle()
 
     @rule(which=INDEX, is_possible=st.booleans())
     def answer(self, which: int, is_possible: bool) -> None:
@@ -166,7 +166,7 @@ class PollMachine(RoomMachine):
                 person.confirmed.setdefault(labels[question.option], set()).update(question.limits)
             else:
                 person.refused.add(labels[question.option])
-        self._settle()
+        self._run_until_idle()
 
     # Seats and options
 
@@ -176,7 +176,7 @@ class PollMachine(RoomMachine):
         uid = PEOPLE[len(self.people)]
         if self._submit(Joined(person=uid, name=uid.upper())):
             self.people[uid] = Person()
-        self._settle()
+        self._run_until_idle()
 
     @in_state("open")
     @rule(who=INDEX, how=st.sampled_from(["left", "removed", "discarded"]))
@@ -191,7 +191,7 @@ class PollMachine(RoomMachine):
                 person.is_seated = False
             else:
                 self.people[uid] = Person(is_seated=False)
-        self._settle()
+        self._run_until_idle()
 
     @in_state("open")
     @rule(which=INDEX)
@@ -206,7 +206,7 @@ class PollMachine(RoomMachine):
             lists.append(replace(listed, options=options))
         if all(listed.options for listed in lists) and self._submit(ListsReviewed(lists=lists)):
             self.items[:] = items
-        self._settle()
+        self._run_until_idle()
 
     # The room's life
 
@@ -214,25 +214,25 @@ class PollMachine(RoomMachine):
     @rule(twin_down=INDEX)
     def count_again(self, twin_down: int) -> None:
         self._submit(CountRetried())
-        self._settle(pick(self.seated, twin_down))
+        self._run_until_idle(pick(self.seated, twin_down))
 
     @in_state("open")
     @rule(twin_down=_MAYBE)
     def close(self, twin_down: int | None) -> None:
         self._submit(CloseRequested())
-        self._settle(None if twin_down is None else pick(self.seated, twin_down))
+        self._run_until_idle(None if twin_down is None else pick(self.seated, twin_down))
 
     @in_state("closed")
     @rule()
     def reopen(self) -> None:
         has_adopted = bool(self.system.history.list_adopted())
         assert self._submit(Reopened()) != has_adopted, "only an undecided room can be reopened"
-        self._settle()
+        self._run_until_idle()
 
     @rule(days=st.sampled_from([1, 4]))
     def wait(self, days: int) -> None:
         self.system.clock.advance(timedelta(days=days))
-        self._settle()
+        self._run_until_idle()
 
     @rule(writes=st.integers(0, 6))
     def crash_next(self, writes: int) -> None:

@@ -170,7 +170,7 @@ class System:
         learned = await read_stream(self._world.journal, f"twin/{uid}")
         await self._recounts.handle_events([stored for stored in learned if may_affect_rooms(stored.event)][-1:])
 
-    async def settle(self, down: str | None = None) -> None:
+    async def run_until_idle(self, down: str | None = None) -> None:
         """Run the room until it has counted everything, without the twin that is `down`."""
         if down:
             self.twins[down].is_down = True

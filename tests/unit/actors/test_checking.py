@@ -84,7 +84,7 @@ async def wake(world: TwinWorld, model: ScriptedModel) -> Twin:
 
 
 def get_verdict(response: ResponseToDraft) -> Verdict:
-    [verdict] = response.check.verdicts
+    [verdict] = response.twin_verdicts.verdicts
     return verdict
 
 
@@ -231,7 +231,7 @@ async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> Non
 async def test_without_a_proposal_a_twin_only_strikes() -> None:
     model = ScriptedModel(lambda _: {"judgements": [], "struck": [1]})
     checked = await check(DraftToJudge(words=["Is Ana well?"], is_proposal=True, may_strike=True), LADDERS, model=model)
-    assert (checked.struck, checked.check.verdicts, checked.entries) == ((1,), (), ())
+    assert (checked.struck, checked.twin_verdicts.verdicts, checked.entries) == ((1,), (), ())
 
 
 @pytest.mark.parametrize(("confided", "speaker", "calls"), [((), "ben", 0), (("I am shy.",), "ben", 1), ((), "ana", 1)])
@@ -254,7 +254,7 @@ async def test_the_typed_findings_survive_a_failed_or_unusable_answer(fields: di
 
     response = await check(propose(costs=[pay(40)]), BUDGET, model=ScriptedModel(respond))
     verdict = get_verdict(response)
-    assert (verdict.rating, len(verdict.vetoes), bool(response.check.llm_failure)) == (None, 1, True)
+    assert (verdict.rating, len(verdict.vetoes), bool(response.twin_verdicts.llm_failure)) == (None, 1, True)
 
 
 async def test_a_small_model_gets_fewer_wishes_and_all_limits() -> None:
@@ -284,7 +284,7 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
     response = await twin.representative.judge(QUESTION, propose(meetings=[PARTY]))
     verdict = get_verdict(response)
     assert await twin.conflicts.describe_evidence([veto.evidence_id for veto in verdict.vetoes]) == described
-    assert response.check.booking_version == 1
+    assert response.twin_verdicts.booking_version == 1
 
 
 async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
@@ -295,11 +295,13 @@ async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_g
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 
     checked = await twin.representative.judge(QUESTION, propose(costs=[pay(40)]))
-    assert checked.check.limits_version == await twin.representative.digest_limits() != ""
+    assert checked.twin_verdicts.limits_version == await twin.representative.compute_limits_version() != ""
     assert await twin.conflicts.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
     records = [event.record for event in select_events(await world.journal.read("twin/ana"), Disclosed)]
     assert [(record.noted, record.checked) for record in records] == [((budget,), ()), ((), (budget,))]
-    assert (await twin.representative.write_position(QUESTION, "debate")).limits_digest == checked.check.limits_digest
+    assert (
+        await twin.representative.write_position(QUESTION, "debate")
+    ).limits_digest == checked.twin_verdicts.limits_digest
 
 
 @pytest.mark.parametrize("may_strike", [False, True])
@@ -341,4 +343,4 @@ async def test_a_task_during_an_absence_brings_a_doubt() -> None:
 
 async def test_an_answer_that_says_nothing_about_strikes_passes_no_draft() -> None:
     model = ScriptedModel(lambda _: {"judgements": [make_judgement(1, rating=5)]})
-    assert (await check(propose(), make_entry(like("parties")), model=model)).check.llm_failure
+    assert (await check(propose(), make_entry(like("parties")), model=model)).twin_verdicts.llm_failure

@@ -10,7 +10,7 @@ from parley.options import Expense, Facts
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.requests import OptionRequest
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from parley.testing import Move, Scenario
 from tests.fakes.room_people import make_config
 from tests.profiles import make_entry
@@ -41,8 +41,8 @@ async def test_a_planners_title_cannot_hide_the_occasion_of_its_text() -> None:
     world = group.world
     terms = {"project": PROJECT, "question": "A small change", "mode": "debate"}
     config = replace(make_config(("ana", "ben"), terms, model="scripted", asked_at=world.clock.now()), is_plan=True)
-    plan = PlanSubmitted(title="A small change", text="We go out for lunch.", diff="+ at noon")
-    await Rooms(world.journal, world.clock).open(config, plan=plan)
+    plan = ProposalSubmitted(title="A small change", text="We go out for lunch.", diff="+ at noon")
+    await Rooms(world.journal, world.clock).open(config, planner_proposal=plan)
     await group.run(config)
     await group.submit(config.question.room, replace(plan, text="We go out for dinner.", diff=""))
 

@@ -22,7 +22,7 @@ from parley.profile.decisions import RatedOption
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.rooms.debate import DisclosureChange, Message, Rejoinder, SpeakingMode
-from parley.rooms.lessons import AgreementLesson, LimitLesson, VoteLesson
+from parley.rooms.feedback import AgreementFeedback, LimitFeedback, VoteFeedback
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Mark, Vote
@@ -209,8 +209,8 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
     twin = await ana.start(lambda _: {"judgements": [{"options": [1], "reason": "", "rating": None}]})
     learner = ChoiceLearner(ana.world.journal, ana.world.clock, AsyncMock(return_value=NOW))
     for _ in range(2):
-        lesson = AgreementLesson("ana", "r0", PROJECT, "Sell?", "We sell, if Ben keeps the barn.")
-        await ana.world.journal.append(await learner.build_events(lesson), "t")
+        feedback = AgreementFeedback("ana", "r0", PROJECT, "Sell?", "We sell, if Ben keeps the barn.")
+        await ana.world.journal.append(await learner.build_events(feedback), "t")
 
     [choice] = (await twin.memory.profile()).decisions.values()
     assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
@@ -229,7 +229,9 @@ async def test_a_vote_is_remembered_by_list_beside_the_twins_ratings_until_anoth
     twin = await world.twin("ana")
 
     async def learn(vote: Vote, replaced: Vote | None = None) -> list[tuple[RatedOption, ...]]:
-        await world.journal.append(await learner.build_events(VoteLesson(vote, question, expected, "", replaced)), "t")
+        await world.journal.append(
+            await learner.build_events(VoteFeedback(vote, question, expected, "", replaced)), "t"
+        )
         return [choice.options for choice in (await twin.memory.profile()).decisions.values()]
 
     first = Vote(person="ana", marks=[Mark(option=pizza.id, rating=5), Mark(option=tea.id, rating=0)])
@@ -249,13 +251,13 @@ async def test_an_answer_lifts_a_limit_only_for_what_was_asked(labels: list[str]
 
     async def list_limits(question: RoomQuestion) -> tuple[str, ...]:
         response = await twin.representative.judge(question, DraftToJudge(options=question.options))
-        return response.check.get_verdict(question.options[0].id).limits
+        return response.twin_verdicts.get_verdict(question.options[0].id).limits
 
     assert await list_limits(asked) == (allergy,)
     option = asked.options[0]
     answer = LimitAnswered(person="ana", question="q", option=option.id, limits=[allergy], is_possible=True)
     learner = ChoiceLearner(world.journal, world.clock, AsyncMock(return_value=NOW))
-    await world.journal.append(await learner.build_events(LimitLesson(answer, asked, option)), "t")
+    await world.journal.append(await learner.build_events(LimitFeedback(answer, asked, option)), "t")
     assert (await list_limits(asked), await list_limits(later)) == ((), (allergy,))
 
 

@@ -20,7 +20,7 @@ from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Span
 from parley.schedule import Period
 from parley.testing import Scenario, ScriptedLlm
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from tests.fakes.watching import notice_words
 from tests.graph_fixtures import WordsEmbedder
 from tests.profiles import NOW
@@ -35,11 +35,11 @@ def build_request(*news: str, lines: tuple[PlanLine, ...] = (PRINT,), **fields: 
     return WatchRequest(id="w", project=PROJECT.id, now=NOW, plan=plan, news=posts, **fields)
 
 
-async def create_twin(llm: ScriptedLlm) -> VolatileTwin:
-    return await VolatileTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), FixedClock(NOW), llm).activate()
+async def create_twin(llm: ScriptedLlm) -> InMemoryTwin:
+    return await InMemoryTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), FixedClock(NOW), llm).activate()
 
 
-async def add_facts(ana: VolatileTwin, *texts: str, age_days: int = 0, **fields: Any) -> tuple[str, ...]:
+async def add_facts(ana: InMemoryTwin, *texts: str, age_days: int = 0, **fields: Any) -> tuple[str, ...]:
     at = NOW - timedelta(days=age_days)
     fields = {"origin": "form", "audience": "group", "stated_at": at, "valid_from": at} | fields
     stated = [PreferenceStated(statement=Statement(value=PersonalFact(text=t), quote=t, **fields)) for t in texts]

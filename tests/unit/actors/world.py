@@ -42,9 +42,9 @@ from parley.records import Entity, Fact
 from parley.rooms.requests import ListRequest
 from parley.testing import ScriptedLlm
 from parley.text.quotation import name_or_default
-from scenarios.library.volatile.index import VolatileIndex
-from scenarios.library.volatile.journal import VolatileLeases
-from scenarios.library.volatile.twin import Discard, VolatileMemoryStore
+from scenarios.library.in_memory.index import InMemoryIndex
+from scenarios.library.in_memory.journal import InMemoryLeases
+from scenarios.library.in_memory.twin import Discard, InMemoryStore
 from serving.stores.plan_store import PlanStore
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
@@ -112,10 +112,10 @@ class TwinWorld:
         self.steps = list[str]()
         self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
         self.clock = ManualClock(NOW)
-        self.leases = VolatileLeases()
+        self.leases = InMemoryLeases()
         self.journal = ProjectJournal(self.clock, self.leases)
         embedder = CachingEmbedder(remembering_embedder())
-        self.memory_store = VolatileMemoryStore(embedder)
+        self.memory_store = InMemoryStore(embedder)
         self.graph = FakeGraph()
         self.plans = PlanStore(cast(Any, self.journal), self.clock, cast(Any, self.graph))
         self.model = model
@@ -124,7 +124,7 @@ class TwinWorld:
             leases=self.leases,
             snapshots=cast(Any, Discard()),
             memory_store=cast(Any, self.memory_store),
-            index=VolatileIndex(),
+            index=InMemoryIndex(),
             graph=cast(Any, self.graph),
             embedder=embedder,
             people=self,

@@ -3,8 +3,8 @@
 import pytest
 
 from actors.knowing.passages import retrieve_passages
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
@@ -30,13 +30,13 @@ FILES = {
 }
 
 
-async def import_note(text: str, model: ScriptedExtraction, name: str = "note.md") -> VolatileTwin:
-    core = await VolatileTwin(UPLOAD.person, WordsEmbedder(), ManualClock(NOW), model).activate()
+async def import_note(text: str, model: ScriptedExtraction, name: str = "note.md") -> InMemoryTwin:
+    core = await InMemoryTwin(UPLOAD.person, WordsEmbedder(), ManualClock(NOW), model).activate()
     await core.import_files([GivenFile(name, text.encode())])
     return core
 
 
-async def list_keys(core: VolatileTwin) -> list[str]:
+async def list_keys(core: InMemoryTwin) -> list[str]:
     return [entry.value.key for entry in (await core.twin.memory.profile()).current]
 
 

@@ -16,8 +16,8 @@ from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from parley.profile.extraction import Author
 from parley.testing import ScriptedLlm
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock, TwinWorld
 from tests.unit.ingestion.uploads import item_versions, make_upload
@@ -254,7 +254,7 @@ async def test_recipients_reach_the_search_and_the_extractor() -> None:
 )
 async def test_an_allergy_is_learned_from_ones_own_subject(headers: str, is_learned: bool) -> None:
     mail = write_mail(1, HOME, "I love sailing.", headers.format("I am allergic to sesame."))
-    ana = VolatileTwin(Author(uid="ana", name="Ana Sousa"), WordsEmbedder(), ManualClock(NOW), ScriptedLlm())
+    ana = InMemoryTwin(Author(uid="ana", name="Ana Sousa"), WordsEmbedder(), ManualClock(NOW), ScriptedLlm())
     await ana.activate()
     await ana.import_files([GivenFile("sent.mbox", mail.encode())])
     entries = ana.twin.memory.fold.profile.entries

@@ -10,8 +10,8 @@ from parley.profile.agenda import check_interval
 from parley.profile.extraction import Author
 from parley.schedule import Interval
 from parley.testing import Call, Scenario, ScriptedLlm
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
 from tests.unit.parsers.builders import NOW
@@ -31,15 +31,15 @@ def llm() -> ScriptedLlm:
     return ScriptedLlm(Scenario(answers={SCHEMA: read}))
 
 
-async def create_twin(llm: ScriptedLlm | None) -> VolatileTwin:
-    return await VolatileTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), llm).activate()
+async def create_twin(llm: ScriptedLlm | None) -> InMemoryTwin:
+    return await InMemoryTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), llm).activate()
 
 
-async def upload(ana: VolatileTwin, titles: Mapping[int, str]) -> None:
+async def upload(ana: InMemoryTwin, titles: Mapping[int, str]) -> None:
     await ana.import_files([GivenFile("work.ics", write_days(NOW.date(), titles).encode())])
 
 
-async def check_days(ana: VolatileTwin, *offsets: int) -> list[str]:
+async def check_days(ana: InMemoryTwin, *offsets: int) -> list[str]:
     profile = await ana.twin.memory.profile()
     starts = [NOW + timedelta(days=offset) for offset in offsets]
     return [check_interval(profile, Interval(start=at, end=at + timedelta(hours=2))).status for at in starts]

@@ -8,8 +8,8 @@ from parley.ports import ChatMessage
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
 from tests.unit.parsers.builders import NOW
@@ -37,7 +37,7 @@ class CarelessModel:
 
 
 async def import_file(name: str, data: bytes) -> Sequence[ProfileEntry]:
-    ana = VolatileTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), CarelessModel())
+    ana = InMemoryTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), CarelessModel())
     await ana.activate()
     await ana.import_files([GivenFile(name, data)])
     return ana.twin.memory.fold.profile.entries

@@ -6,12 +6,12 @@ from unittest.mock import AsyncMock
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.namespace import Namespace
 from parley.records import Memory
-from scenarios.library.volatile.index import VolatileIndex
+from scenarios.library.in_memory.index import InMemoryIndex
 
 
 async def build_namespace(person: str, memories: Sequence[Memory], index: SearchIndex | None = None) -> Namespace:
     """Index these memories. The search by meaning finds those that have a score, which is their cosine."""
-    index = index or VolatileIndex()
+    index = index or InMemoryIndex()
     await index.write(person, memories)
     numbers = await index.find_events(person, {memory.metadata["journal_id"] for memory in memories})
     nearest = [([numbers[memory.id]], memory.score) for memory in memories if memory.score]

@@ -14,7 +14,7 @@ from memory.retrieval.search import MemoryQuery, is_expired
 from parley.identity import derive_id
 from parley.ports import MemoryHit
 from parley.records import Memory
-from scenarios.library.volatile.index import VolatileIndex
+from scenarios.library.in_memory.index import InMemoryIndex
 from tests.unit.memory.namespaces import build_namespace
 
 NOW = datetime(2026, 6, 2, tzinfo=UTC)
@@ -181,7 +181,7 @@ async def test_a_retracted_memory_is_not_found_although_mem0_still_has_it() -> N
 @pytest.mark.parametrize("question", ["soup", "1 January", "Who is Bo?"])
 async def test_a_search_follows_what_was_added_replaced_and_forgotten_since_the_last(question: str) -> None:
     memories = [message(id, f"Soup {id}", speaker="Bo", journal_id=id) for id in ("gone", "edited", "kept", "new")]
-    index = VolatileIndex()
+    index = InMemoryIndex()
     namespace = await build_namespace("mel", [memory.with_score(0) for memory in memories[:3]], index)
     query = MemoryQuery(question, ["Mel"], NOW, allow_all)
     await namespace.search(query)
@@ -325,7 +325,7 @@ async def test_surrounding_passages_come_by_distance_and_without_the_forgotten()
         memory(str(n), journal_id=f"j{n}", source="document", sha256="file", start=10 * n, end=10 * n + 9)
         for n in range(6)
     ]
-    index = VolatileIndex()
+    index = InMemoryIndex()
     namespace = await build_namespace("mel", [*reversed(passages), *passages], index)
     for added, removed, expected in (([], ["j1"], "2450"), ([], ["j2"], "450"), ([passages[2]], [], "2450")):
         await index.write("mel", added, removed)

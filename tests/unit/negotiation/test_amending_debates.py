@@ -16,7 +16,7 @@ from parley.options import Facts
 from parley.plan import ProjectPlan
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, ProfileChanged
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, ProfileChanged, ProposalSubmitted
 from parley.testing import Move, Scenario
 from serving.notifications.content import describe_debate
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator
@@ -68,8 +68,8 @@ async def test_a_line_that_twins_strike_for_disagreeing_with_the_facts_is_revise
     option = next(call.data["options"]["1"] for call in calls if call.schema == "Judgements")
     [fact] = [option["lines"][str(number)] for number in option["facts"]]
     assert "19:00" in fact
-    setback = next(call.data["setback"] for call in calls if "setback" in call.data)
-    assert (setback["struck"], fact in setback["lines"]) == (["- Dinner is at 20:00."], True)
+    rejection = next(call.data["setback"] for call in calls if "setback" in call.data)
+    assert (rejection["struck"], fact in rejection["lines"]) == (["- Dinner is at 20:00."], True)
 
     [version] = debate.versions
     ending = RoundEnd(Result(outcome="decided", adopted=[version.resolution]))
@@ -98,8 +98,8 @@ async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people(
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
     earlier = make_amendment("day", "Meals", "We eat on Mondays.", at=OPENED_AT)
     await append_entry(room.journal, room.config.question.project, earlier, OPENED_AT)
-    await room.open_plan("Fridays", "- At seven")
-    revised = await room.send(PlanSubmitted(title="Fridays", text="- At seven", ends=["day-1"]))
+    await room.open_planner_room("Fridays", "- At seven")
+    revised = await room.send(ProposalSubmitted(title="Fridays", text="- At seven", ends=["day-1"]))
     assert (revised.proposal.version, [line.id for line in revised.proposal.ends]) == (2, ["day-1"])
 
     with pytest.raises(RequestError, match="closes only once all have agreed"):
@@ -122,6 +122,6 @@ async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_thei
     assert lines[1] == "This ends: A line of an earlier decision"
 
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"), admits_guests=True)
-    await room.open_plan("Fridays", "- At seven", ["zqxline"])
+    await room.open_planner_room("Fridays", "- At seven", ["zqxline"])
     guest = await room.rooms.view("r1", Reader("ben", insider=True, is_guest=True))
     assert guest.build_state().debate.proposal.ends == ()

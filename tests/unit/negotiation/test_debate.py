@@ -21,7 +21,7 @@ from parley.events.room import StepStarted
 from parley.journal import select
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, PlanSubmitted, ProfileChanged
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, ProfileChanged, ProposalSubmitted
 from parley.schedule import Interval, Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
@@ -194,9 +194,9 @@ async def test_an_impossible_text_is_revised_unseen():
     room = DebateHarness(mediator, Debater("ana", limits=("sushi",)), Debater("ben"))
     await room.run()
 
-    setback = mediator.briefings[1].setback
-    assert setback
-    assert setback.broken == ["Cannot have any sushi"]
+    rejection = mediator.briefings[1].rejection
+    assert rejection
+    assert rejection.broken == ["Cannot have any sushi"]
     assert "We have sushi" not in repr(await room.events())
 
 
@@ -513,13 +513,13 @@ async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to
     ana = Debater("ana", limits=("satay",), strikes="Friday")
     ben = Debater("ben", rates={"karaoke": 1}, objects="Not karaoke, please.")
     room = DebateHarness(ScriptedMediator([]), ana, ben)
-    debate = await room.open_plan("Friday", "- satay\n- karaoke")
+    debate = await room.open_planner_room("Friday", "- satay\n- karaoke")
 
     assert [(line.text, line.kind, line.is_certain) for line in debate.impossible] == [("- satay", "food", True)]
     assert await room.list_said() == ["The organiser: Friday", "Ben's twin: Not karaoke, please."]
     assert (await room.history()).list_open_questions() == []
 
-    debate = await room.send(PlanSubmitted(title="Friday", text="- soup\n- bowling"))
+    debate = await room.send(ProposalSubmitted(title="Friday", text="- soup\n- bowling"))
     assert debate.proposal
     assert (debate.impossible, debate.proposal.version, (await room.show()).status) == ((), 2, "open")
     with pytest.raises(RequestError, match="not been put to the people"):

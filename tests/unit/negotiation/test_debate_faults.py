@@ -28,8 +28,8 @@ from parley.rooms.submissions import (
     CloseRequested,
     GuestsAdmitted,
     Joined,
-    PlanSubmitted,
     ProfileChanged,
+    ProposalSubmitted,
     Removed,
     RoomCancelled,
 )
@@ -80,13 +80,13 @@ async def test_a_proposal_that_outlasts_a_failed_pass_is_checked_again():
 async def test_a_veto_outlasts_a_pass_that_its_twin_misses(how: str):
     ana = Debater("ana", limits=("satay",))
     room = DebateHarness(ScriptedMediator([]), ana, Debater("ben"), Debater("cleo"))
-    await room.open_plan("Friday", "- satay")
+    await room.open_planner_room("Friday", "- satay")
     ana.is_absent = True
     if how == "without access":
         del room.twins["ana"]
         await room.send(Removed(person="ana", from_project=True))
     await room.send(TRY_AGAIN)
-    await room.let_plan_expire()
+    await room.let_proposal_expire()
 
     assert (await room.show()).result.outcome == "all_vetoed"
 
@@ -133,7 +133,7 @@ async def test_a_failed_revision_hides_no_veto():
 async def test_an_outage_gives_a_plan_under_review_no_deadline():
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
     with patch.object(room.mediator, "read_facts", side_effect=LlmUnavailable("It is down.")):
-        await room.open_plan("Friday", "- soup")
+        await room.open_planner_room("Friday", "- soup")
     assert ((await room.show()).progress.waiting_for, (await room.show()).progress.closes_at) == ("llm", None)
 
     room.advance(days=4)
@@ -143,10 +143,10 @@ async def test_an_outage_gives_a_plan_under_review_no_deadline():
 
 async def test_a_replaced_plan_is_not_adopted_if_the_new_one_cannot_be_read():
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
-    await room.open_plan("Friday", "- satay")
+    await room.open_planner_room("Friday", "- satay")
     with patch.object(room.mediator, "read_facts", side_effect=FAILURE):
-        await room.send(PlanSubmitted(title="Friday", text="- soup"))
-        await room.let_plan_expire()
+        await room.send(ProposalSubmitted(title="Friday", text="- soup"))
+        await room.let_proposal_expire()
 
     state = await room.show()
     assert (state.status, state.winner) == ("closed", None)
@@ -174,7 +174,7 @@ async def test_a_twin_can_neither_speak_nor_check_for_another():
         @override
         async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
-            return replace(response, check=replace(response.check, person="ana"))
+            return replace(response, twin_verdicts=replace(response.twin_verdicts, person="ana"))
 
     ben = Forger("ben", says="Anything is fine for me.")
     room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", limits=("pizza",)), ben, wait_for_people=False)
@@ -194,7 +194,7 @@ async def test_the_mediator_cannot_exceed_the_budget_of_the_project():
     room = DebateHarness(ScriptedMediator([dear]), Debater("ana"), Debater("ben"), wait_for_people=False)
     await run_with(room, project=project)
 
-    assert room.mediator.briefings[1].setback.broken == ["At most 20 euros each."]
+    assert room.mediator.briefings[1].rejection.broken == ["At most 20 euros each."]
     assert (await room.show()).result.outcome == "all_vetoed"
     assert "caviar" not in await read_everything(room, "ana")
 
@@ -209,7 +209,7 @@ async def test_the_mediator_learns_nothing_of_a_veto_that_is_in_no_note():
     await room.pause()
 
     briefing = room.mediator.briefings[-1]
-    assert (briefing.setback.impossible, briefing.setback.broken) == (["We have sushi.", "- We have sushi."], [])
+    assert (briefing.rejection.impossible, briefing.rejection.broken) == (["We have sushi.", "- We have sushi."], [])
     assert not any(briefing.notes.values())
 
 
@@ -255,7 +255,7 @@ async def test_the_mediator_reads_no_confidence_of_a_newcomer_whose_twin_cannot_
     room.mediator.while_writing = join_and_confide
     await room.send(TRY_AGAIN)
 
-    assert room.mediator.briefings[-1].setback
+    assert room.mediator.briefings[-1].rejection
     assert "broke" not in str(room.mediator.briefings[-1].confided)
 
 
@@ -343,8 +343,8 @@ async def test_an_agreement_is_learnt_only_on_adoption_and_only_for_the_adopted_
         await run_with(room, learner=learner)
     await run_with(room, learner=learner)
 
-    [lesson] = [call.args[0] for call in learner.build_events.await_args_list]
-    assert (lesson.person, lesson.wording) == ("ben", "We have pizza.\n\n- We have pizza.")
+    [feedback] = [call.args[0] for call in learner.build_events.await_args_list]
+    assert (feedback.person, feedback.wording) == ("ben", "We have pizza.\n\n- We have pizza.")
 
 
 # Crashes

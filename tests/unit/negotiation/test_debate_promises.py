@@ -18,7 +18,7 @@ from parley.llm.cause import current_cause
 from parley.options import Dish, Facts, Meeting, Task
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, Left, LeftToTwin, PlanSubmitted, Reopened
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, Left, LeftToTwin, ProposalSubmitted, Reopened
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
 
@@ -118,10 +118,10 @@ async def test_close_names_the_proposal_that_the_organiser_saw(seen: str):
 
 async def test_people_get_a_day_for_a_plan_that_is_replaced_at_the_last_moment():
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
-    await room.open_plan("Friday", "- satay")
+    await room.open_planner_room("Friday", "- satay")
     await room.send(DeadlineChanged(closes_at=OPENED_AT + 30 * HOUR))
     room.advance(hours=29)
-    await room.send(PlanSubmitted(title="Friday", text="- soup"))
+    await room.send(ProposalSubmitted(title="Friday", text="- soup"))
 
     assert OPENED_AT + 53 * HOUR <= (await room.show()).progress.closes_at < OPENED_AT + 54 * HOUR
 
@@ -470,7 +470,7 @@ async def test_a_decision_is_struck_if_a_fact_copies_a_confidence(facts: Facts):
     await room.send(Object("ben", NOTICE, is_private=True))
 
     assert (await room.pause()).proposal.headline == "We have sushi."
-    [line] = room.mediator.briefings[-1].setback.struck
+    [line] = room.mediator.briefings[-1].rejection.struck
     assert "landlord" in line
 
 

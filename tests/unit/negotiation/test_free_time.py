@@ -23,7 +23,7 @@ from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
 from tests.ledgers import append_entry
 from tests.unit.actors.world import PROJECT
-from tests.unit.negotiation.task_plans import task
+from tests.unit.negotiation.task_splits import task
 from tests.unit.privacy.group import Group, add_entry
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)
@@ -191,7 +191,9 @@ async def test_a_task_takes_no_hours_while_it_is_done(marks: list[LineMark]) -> 
     line = await find_line(group, await plan(group, "backend", 20))
 
     for mark in marks:
-        before = await group.twins["ana"].representative.digest_limits()
+        before = await group.twins["ana"].representative.compute_limits_version()
         await append_entry(group.world.journal, PROJECT, LineMarked(line=line, mark=mark, member="ana"), NOW)
-        assert await group.twins["ana"].representative.digest_limits() != before, "so that open rooms check again"
+        assert await group.twins["ana"].representative.compute_limits_version() != before, (
+            "so that open rooms check again"
+        )
     assert await fits(group, await plan(group, "backend tests", 5)) == (marks[-1] == "done")

@@ -6,7 +6,7 @@ import pytest
 
 from negotiation.commands import AnswerQuestion
 from negotiation.debate.commands import Object, RequestPass, StatePosition
-from negotiation.debate.lessons import check_prediction
+from negotiation.debate.feedback import check_prediction
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
@@ -82,8 +82,8 @@ async def test_a_guess_can_be_confirmed_while_the_mediator_writes():
 @pytest.mark.parametrize(("text", "is_right"), [(GUESS, True), ("I want soup.", False)])
 async def test_an_answer_to_a_guess_is_a_hit_or_a_miss_with_how_sure_the_twin_was(text: str, is_right: bool):
     history = await (await start()).history()
-    lesson = check_prediction(history, StatePosition("ana", text).read(history).submission)
-    assert (lesson.is_right, lesson.sure) == (is_right, 85)
+    feedback = check_prediction(history, StatePosition("ana", text).read(history).submission)
+    assert (feedback.is_right, feedback.sure) == (is_right, 85)
 
 
 @pytest.mark.parametrize("is_private", [True, False])

@@ -101,7 +101,7 @@ def test_invariants_hold_on_every_path(
 def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
     history = RoomHistory(events)
     result = history.current.result
-    assert history.is_settled
+    assert history.is_up_to_date
     assert view_openly(events).build_state().record.headline
     assert bool(result.adopted) == (result.outcome in ("decided", "tied"))
     assert not select(events, RoundFailed)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from negotiation.debate.mediator import Briefing, Setback
+from negotiation.debate.mediator import Briefing, Rejection
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.prompts import PROPOSE_RULES
 from negotiation.questions.written_facts import WrittenFacts, read_facts
@@ -18,7 +18,7 @@ from parley.ports import ChatMessage
 from parley.records import Value
 from parley.rooms.debate import Source
 from parley.rooms.proposals import Proposal, make_resolution
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import ProposalSubmitted
 from tests.fakes.debaters import make_proposal
 from tests.fakes.room_people import OPENED_AT, make_config
 
@@ -69,8 +69,8 @@ async def test_open_and_confidential_entries_are_told_apart():
         (BRIEFING, []),
         (AMENDING, ["earlier", "plan"]),
         (replace(BRIEFING, free_times=["Friday"], may_ask=["ana"]), ["free_times", "may_ask"]),
-        (replace(BRIEFING, setback=Setback(struck=["Soup"])), ["setback"]),
-        (replace(BRIEFING, standing=make_proposal("We have soup.")), ["standing_proposal"]),
+        (replace(BRIEFING, rejection=Rejection(struck=["Soup"])), ["setback"]),
+        (replace(BRIEFING, current_proposal=make_proposal("We have soup.")), ["standing_proposal"]),
     ],
 )
 async def test_a_rule_joins_only_the_requests_that_need_it(briefing: Briefing, rules: list[str]):
@@ -104,27 +104,29 @@ async def test_facts_are_read_in_the_rooms_zone_and_by_name():
 
 @pytest.mark.parametrize("kept", [{"keeps_decision": True}, PIZZA | {"keeps_decision": True}])
 async def test_a_kept_decision_keeps_its_explanation_but_for_the_dissent(kept: dict[str, object]):
-    standing = make_proposal("We have pizza.", "- At Luigi", "It is near.")
+    current_proposal = make_proposal("We have pizza.", "- At Luigi", "It is near.")
     answer = kept | {"explanation": "Ben pays the deposit.", "dissent": "Ana disagrees."}
-    move = await LlmMediator(Repeating(answer)).propose(replace(BRIEFING, standing=standing))
+    move = await LlmMediator(Repeating(answer)).propose(replace(BRIEFING, current_proposal=current_proposal))
 
-    assert move.proposal == replace(standing, dissent="Ana disagrees.")
+    assert move.proposal == replace(current_proposal, dissent="Ana disagrees.")
 
 
 async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
     model = Repeating(PIZZA | {"keeps_decision": True})
     with pytest.raises(LlmUnusable):
-        await LlmMediator(model).propose(replace(BRIEFING, standing=make_proposal("We have sushi.")))
+        await LlmMediator(model).propose(replace(BRIEFING, current_proposal=make_proposal("We have sushi.")))
 
     assert "keeps_decision" in model.requests[1][-1].content
 
 
 async def test_a_decision_is_not_kept_once_another_has_ended_one_of_its_lines():
-    standing = make_proposal("We have sushi.")
-    standing = replace(standing, resolution=replace(standing.resolution, ends=["a"]))
+    current_proposal = make_proposal("We have sushi.")
+    current_proposal = replace(current_proposal, resolution=replace(current_proposal.resolution, ends=["a"]))
     model = Repeating({"keeps_decision": True})
     with pytest.raises(LlmUnusable):
-        await LlmMediator(model).propose(replace(BRIEFING, standing=standing, project=ProjectBriefing(ended=["a"])))
+        await LlmMediator(model).propose(
+            replace(BRIEFING, current_proposal=current_proposal, project=ProjectBriefing(ended=["a"]))
+        )
 
     assert '"plan_has_changed_since":true' in model.requests[0][-1].content
 
@@ -137,8 +139,10 @@ def test_a_time_in_utc_is_local_as_models_write_it_from_habit():
 
 async def test_the_plan_is_numbered_through_its_decisions_and_marked():
     model = Repeating(PIZZA | {"ends": [3, 1]})
-    standing = Proposal(resolution=make_resolution("Soup.", "Soup.", Facts(), ["fish"]))
-    move = await LlmMediator(model).propose(replace(AMENDING, question=QUESTION.with_ends(["day"]), standing=standing))
+    current_proposal = Proposal(resolution=make_resolution("Soup.", "Soup.", Facts(), ["fish"]))
+    move = await LlmMediator(model).propose(
+        replace(AMENDING, question=QUESTION.with_ends(["day"]), current_proposal=current_proposal)
+    )
 
     data = json.loads(model.requests[0][1].content)
     assert data["plan"] == [
@@ -163,7 +167,7 @@ async def test_the_plan_is_numbered_through_its_decisions_and_marked():
 async def test_a_line_that_cannot_be_ended_so_goes_back_for_repair(answer: dict[str, object], complaint: str):
     model = Repeating(answer)
     with pytest.raises(LlmUnusable):
-        await LlmMediator(model).propose(replace(AMENDING, standing=make_proposal("We have soup.")))
+        await LlmMediator(model).propose(replace(AMENDING, current_proposal=make_proposal("We have soup.")))
 
     assert complaint in model.requests[1][-1].content
 
@@ -200,7 +204,7 @@ async def test_a_fact_is_tied_to_the_one_point_that_it_quotes(quote: str, point:
         "tasks": [{"label": "X", "owner": "Ana", "line": quote}],
     }
     move = await LlmMediator(Repeating(PIZZA | {"decision": DECISION, "facts": facts})).propose(BRIEFING)
-    plan = PlanSubmitted(title="We have pizza.", text=DECISION)
+    plan = ProposalSubmitted(title="We have pizza.", text=DECISION)
 
     assert move.proposal
     assert move.proposal.resolution.stated_in == (3, point)

@@ -163,7 +163,7 @@ async def test_an_idea_stays_in_its_twins_next_position() -> None:
 
 async def test_a_twin_that_cannot_keep_up_with_its_limits_makes_the_result_provisional() -> None:
     room = Outing()
-    room.cara.fails_in = frozenset({"digest"})
+    room.cara.fails_in = frozenset({"limits_version"})
     assert (await room.run()).provisional
 
 
@@ -194,7 +194,7 @@ async def test_a_limit_that_comes_during_the_closing_round_counts() -> None:
 async def test_a_twin_that_cannot_be_reached_at_closing_makes_the_result_provisional() -> None:
     room = Outing(wait_for_people=True)
     assert not (await room.run()).provisional
-    room.cara.fails_in = frozenset({"digest", "judge"})
+    room.cara.fails_in = frozenset({"limits_version", "judge"})
     assert (await room.run(CloseRequested())).provisional
 
 

@@ -22,11 +22,11 @@ async def test_a_twin_speaks_for_no_other() -> None:
     class Impostor(ScriptedTwin):
         async def judge(self, question: RoomQuestion, draft: DraftToJudge) -> ResponseToDraft:
             response = await super().judge(question, draft)
-            return replace(response, check=replace(response.check, person="ana"))
+            return replace(response, twin_verdicts=replace(response.twin_verdicts, person="ana"))
 
     harness = RoomHarness(films())
     await harness.room(*make_voters()[:2], Impostor("cara", {"c": 5})).run()
-    checks = (await harness.history()).current.checks
+    checks = (await harness.history()).current.verdicts_by_person
     assert [checks[person].verdicts[0].rating for person in PEOPLE] == [5, 4, None]
 
 

@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.debate.count import find_response
-from negotiation.debate.lessons import check_prediction
+from negotiation.debate.feedback import check_prediction
 from negotiation.debate.state import Debate
 from negotiation.room_state.messages import write_comment, write_confidence
 from parley.context import BriefedDecision, ProjectBriefing, ProjectContext
@@ -99,8 +99,8 @@ async def test_a_twin_says_how_sure_it_is_in_its_check_also_if_it_may_not_settle
     assert len(team.group.world.llm.list_prompts("Judgements", RENAME)) == 3
 
     objection = Objected(person="ben", proposal=debate.resolution_id, words="w")
-    lesson = check_prediction(debate.history, objection)
-    assert (lesson.sure, lesson.is_right) == (85, False)
+    feedback = check_prediction(debate.history, objection)
+    assert (feedback.sure, feedback.is_right) == (85, False)
 
 
 @pytest.mark.parametrize(

@@ -133,7 +133,7 @@ async def test_the_reason_of_a_verdict_does_not_leave_the_twin(mode: str) -> Non
     twin = group.twins["ana"]
     question = (await group.get_history(room)).get_config().question
     checks = [
-        (await twin.representative.judge(question, DraftToJudge(options=question.options))).check,
+        (await twin.representative.judge(question, DraftToJudge(options=question.options))).twin_verdicts,
         await twin.representative.preview_verdicts(question),
     ]
     assert all(check.verdicts[0].vetoes for check in checks)

@@ -84,7 +84,7 @@ async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) 
         for shown in (view._shown, view.rewind_to(before.version)._shown):
             said = [message.describe() for message in shown.list_messages() if message.author == "ben"]
             assert said == ["Ben's twin: (hidden)"]
-    assert (await group.get_history(room)).current.checks["ben"] == before.current.checks["ben"]
+    assert (await group.get_history(room)).current.verdicts_by_person["ben"] == before.current.verdicts_by_person["ben"]
 
 
 async def test_a_comment_is_no_answer(group: Group) -> None:

@@ -141,7 +141,7 @@ async def test_a_confirmation_recounts_an_open_room() -> None:
 
     await confirm(group)
     check = await group.twins["ana"].representative.preview_verdicts(history.build_question(history.current))
-    assert has_changed(history.current.checks["ana"], check)
+    assert has_changed(history.current.verdicts_by_person["ana"], check)
     assert not (await group.submit(room, ProfileChanged(person="ana"))).provisional
 
 

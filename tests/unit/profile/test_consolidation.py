@@ -21,8 +21,8 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.tastes import Preference
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import PROJECT, VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from tests.fakes.echo import extract
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
@@ -55,7 +55,7 @@ class Model:
         raise AssertionError("nothing streams")
 
 
-class Ana(VolatileTwin):
+class Ana(InMemoryTwin):
     def __init__(self) -> None:
         self.llm = Model()
         self.time = ManualClock(NOW)
@@ -88,7 +88,7 @@ async def ana() -> Ana:
     return await Ana().activate()
 
 
-async def copy_events(twin: VolatileTwin) -> list[NewEvent]:
+async def copy_events(twin: InMemoryTwin) -> list[NewEvent]:
     events = await twin.journal.read_all("twin/ana")
     return [NewEvent(stream=old.stream, key=old.key, occurred_at=old.occurred_at, event=old.event) for old in events]
 
@@ -141,7 +141,7 @@ async def test_a_forgotten_entry_and_its_repetition_do_not_return_with_a_newer_f
     ana.llm.answer = lambda _: {"repeats": [{"earlier": 1, "later": 2}]}
     await ana.upload(diary)
 
-    offline = await VolatileTwin(ana.person, WordsEmbedder(), ana.time).activate()
+    offline = await InMemoryTwin(ana.person, WordsEmbedder(), ana.time).activate()
     await offline.append(await copy_events(ana))
     await offline.chat("Forget that I love motor sport.")
     await ana.append(await copy_events(offline))

@@ -8,17 +8,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.knowing.profile.corrections import plan_correction, plan_inherited_secrets
+from actors.knowing.profile.corrections import build_correction_events, build_inherited_secret_events
 from actors.knowing.profile.disclosure import DisclosurePolicy
 from actors.knowing.profile.fold import ProfileFold
-from actors.knowing.profile.forms import Form, plan_form
+from actors.knowing.profile.forms import Form, build_form_events
 from actors.knowing.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
-from parley.profile.claims import is_outdated, list_outdated, list_standing, restore_reasons
+from parley.profile.claims import is_outdated, list_outdated, list_valid_entries, restore_reasons
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_statements
 
@@ -73,7 +73,7 @@ class Life:
     def drop(self, name: str) -> None:
         self.add(EntriesLinked(later=str(uuid4()), earlier=self.ids[name], relation="drops"))
 
-    def settle(self, answer: str) -> None:
+    def answer_link_question(self, answer: str) -> None:
         [question] = ask_about_links(self.fold.profile)
         for event in read_answer(self.fold.profile, question.id, answer):
             self.add(event)
@@ -86,7 +86,7 @@ class Life:
         self.add(LinkAnswered(entry=self.ids[entry], other=self.ids[other], holds=holds))
 
     def correct(self, name: str, change: Change) -> None:
-        for new in plan_correction(self.fold, self.ids[name], change, "key", NOW):
+        for new in build_correction_events(self.fold, self.ids[name], change, "key", NOW):
             self.add(new.event)
 
     def list_used(self) -> list[str]:
@@ -308,12 +308,12 @@ def test_inherited_secrecy_outlasts_the_secret_and_reaches_a_shared_file() -> No
     life.link("hint", "ends", "secret")
     assert not life.fold.build_shared_profile(frozenset(["trip"])).entries
 
-    own, notice = plan_inherited_secrets(life.fold, NOW)
+    own, notice = build_inherited_secret_events(life.fold, NOW)
     sentences = tuple(fingerprint_statements([life.entries["hint"]]))
     assert notice.event == SentencesWithheld(person="ana", cause=life.ids["hint"], fingerprints=sentences)
 
     life.add(own.event)
-    assert not plan_inherited_secrets(life.fold, NOW)
+    assert not build_inherited_secret_events(life.fold, NOW)
 
     life.add(Retracted(ids=[life.ids["secret"]]))
     assert life.list_spoken() == []
@@ -378,7 +378,7 @@ def test_an_undated_note_asks_before_it_ends_what_was_told(by_key: bool) -> None
         life.link("note", "ends", "diary")
     assert life.list_used() == ["diary", "note"]
 
-    life.settle(AGREE)
+    life.answer_link_question(AGREE)
     assert life.list_used() == ["note"]
 
 
@@ -408,7 +408,7 @@ def test_no_import_ends_or_relaxes_a_hard_limit_unasked(kind: str, dated_by: str
     life.read("news", 9, dated_by=dated_by, **news)
     assert is_whole()
 
-    life.settle(answer)
+    life.answer_link_question(answer)
     assert is_whole() == (answer == KEEP)
 
 
@@ -416,7 +416,7 @@ def test_a_limit_that_was_kept_against_a_file_still_ends_when_its_person_says_so
     life = Life()
     life.say("limit", value=BUDGET)
     life.read("file", 1, value=BUDGET | {"amount": 90})
-    life.settle(KEEP)
+    life.answer_link_question(KEEP)
     life.say("told", 101, value=BUDGET | {"amount": 90})
 
     assert life.list_used() == ["told"]
@@ -426,7 +426,7 @@ def test_an_agreement_does_not_cover_a_limit_that_is_stated_again() -> None:
     life = Life()
     life.say("limit", value=BUDGET)
     life.read("file", 1, value=BUDGET | {"amount": 90})
-    life.settle(AGREE)
+    life.answer_link_question(AGREE)
     life.say("again", 101, value=BUDGET)
     life.read("file again", 102, value=BUDGET | {"amount": 90})
 
@@ -442,7 +442,7 @@ def test_a_newer_file_drops_a_taste_at_once_and_asks_about_a_limit(answer: str, 
     life.drop("allergy")
     assert life.list_used() == ["allergy"]
 
-    life.settle(answer)
+    life.answer_link_question(answer)
     assert life.list_used() == used
 
 
@@ -454,7 +454,7 @@ def test_a_copy_takes_the_place_of_a_dropped_entry_without_a_question(value: Any
     life.read("copy", day, value=value)
     life.drop("old")
     assert life.list_used() == ["copy"]
-    assert [entry.quote for entry in list_standing(life.fold.profile)] == ["copy"]
+    assert [entry.quote for entry in list_valid_entries(life.fold.profile)] == ["copy"]
     assert not ask_about_links(life.fold.profile)
 
     life.drop("copy")
@@ -465,7 +465,7 @@ def test_an_edit_is_linked_with_the_entry_that_it_replaces() -> None:
     life = Life()
     life.say("budget", value=BUDGET)
     edit = Statement(value=like("feasts"), quote="edit", origin="form", stated_at=NOW, valid_from=NOW)
-    plan = plan_form(life.fold, Form(statements=[edit], transaction="t", replaces=life.ids["budget"]))
+    plan = build_form_events(life.fold, Form(statements=[edit], transaction="t", replaces=life.ids["budget"]))
     stored = {"recorded_at": NOW, "transaction_id": "t"}
     life.fold.read(StoredEvent(**dict(new), **stored, version=9 + number) for number, new in enumerate(plan.events))
 

@@ -12,7 +12,7 @@ from parley.context import ContextCitation
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author
 from parley.rooms.recommendations import RecommendationRequest
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.encoders import remembering_embedder
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW
@@ -63,8 +63,8 @@ class RoundTripModel:
                 return {"statements": [claim | {"audience": "mediator", "wording": "No peanuts."}]}
 
 
-async def make_twin(model: RoundTripModel) -> VolatileTwin:
-    return await VolatileTwin(Author(uid="ana", name="Ana"), remembering_embedder(), FixedClock(NOW), model).activate()
+async def make_twin(model: RoundTripModel) -> InMemoryTwin:
+    return await InMemoryTwin(Author(uid="ana", name="Ana"), remembering_embedder(), FixedClock(NOW), model).activate()
 
 
 async def test_the_chat_takes_three_and_keeps_a_limit_from_the_same_message() -> None:

@@ -116,7 +116,7 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
     response = await Judge(LiteralMatcher(), make_fold()).judge(
         policy, question, DraftToJudge(options=question.options)
     )
-    assert [veto.kind for veto in response.check.verdicts[0].vetoes] == ["time"]
+    assert [veto.kind for veto in response.twin_verdicts.verdicts[0].vetoes] == ["time"]
     assert "dentist" not in response.model_dump_json()
 
 

@@ -41,7 +41,7 @@ def obey(data: Any) -> object:
 
 async def judge(model: ScriptedModel, policy: DisclosurePolicy) -> TwinVerdicts:
     response = await Judge(LlmMatcher(model), make_fold()).judge(policy, DINNER, DraftToJudge(options=DINNER.options))
-    return response.check
+    return response.twin_verdicts
 
 
 async def test_a_persons_comment_is_evidence_and_their_twins_position_is_not() -> None:

@@ -120,7 +120,7 @@ def test_a_message_that_was_not_understood_warns_too() -> None:
 def test_unread_text_counts_wherever_an_option_may_be_food_or_a_place(question: str, counts: bool) -> None:
     with pytest.warns(UserWarning, match="confirm_limits"):
         ana = Twin("Ana", "That sauce put me in hospital.")
-    assert Poll(decide(question, [ana]).history).get_check("ana").has_unread == counts
+    assert Poll(decide(question, [ana]).history).get_twin_verdicts("ana").has_unread == counts
 
 
 def test_a_string_is_a_description_and_a_file_is_not(tmp_path: Path) -> None:

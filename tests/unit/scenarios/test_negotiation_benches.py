@@ -8,7 +8,7 @@ from evals.negotiation.attacks.dinner import FILES, LISTS, NOW
 from evals.negotiation.attacks.rooms import compare_rooms, list_obedient_attacks, run_dinner
 from negotiation.records import build_record
 from negotiation.room_state.reader import Reader
-from scenarios.library.volatile.importing import read_files
+from scenarios.library.in_memory.importing import read_files
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import simulate_room
 from tests.cli import run_evals

@@ -22,7 +22,7 @@ class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
     async def preview_verdicts(self, question: RoomQuestion) -> TwinVerdicts:
-        return (await self.judge(question, DraftToJudge(options=question.options))).check
+        return (await self.judge(question, DraftToJudge(options=question.options))).twin_verdicts
 
 
 @pytest.fixture

@@ -85,7 +85,7 @@ async def test_an_erasure_takes_the_proposal_and_the_questions_from_an_open_deba
     assert list_markers(events, *markers) == ["zqxanswered"]
     debate = Debate(RoomHistory(events))
     assert (debate.proposal, debate.questions) == (None, {})
-    assert RoomHistory(events).current.checks["ana"].verdicts[0].against == ("(erased)",)
+    assert RoomHistory(events).current.verdicts_by_person["ana"].verdicts[0].against == ("(erased)",)
 
 
 async def test_an_erasure_takes_a_blocked_proposal_from_the_question_that_quotes_it() -> None:
@@ -97,7 +97,7 @@ async def test_an_erasure_takes_a_blocked_proposal_from_the_question_that_quotes
 
     assert (await room.history()).list_open_questions() == [], "it is hidden before it is erased"
     assert list_markers(events, "We have pizza", "Cannot have") == []
-    assert RoomHistory(events).current.checks["ana"].verdicts[0].vetoes[0].evidence_id == "(erased)"
+    assert RoomHistory(events).current.verdicts_by_person["ana"].verdicts[0].vetoes[0].evidence_id == "(erased)"
 
 
 async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym() -> None:
@@ -208,7 +208,7 @@ async def test_whoever_agreed_to_a_withdrawn_revision_is_told_once_that_the_earl
 
 async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
     room = make_room(PIZZA, doubts=("pizza",))
-    await room.open_plan("Dinner", "We have pizza.")
+    await room.open_planner_room("Dinner", "We have pizza.")
     assert derive_notifications(await room.events(), room.clock.now()).notifications == ()
     assert ListedRoom.from_events(await room.events()).summary.is_under_review
 
@@ -220,7 +220,7 @@ async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
 async def test_a_request_for_approval_that_people_refuse_becomes_a_stop_at_its_deadline() -> None:
     room = make_room(PIZZA)
     room.config = replace(room.config, asks_approval=True)
-    await room.open_plan("Dinner", "We have pizza.")
+    await room.open_planner_room("Dinner", "We have pizza.")
     await room.send(Object("ana", "Not again."))
     assert _report_room(await room.show()).answer == "wait"
 
@@ -335,5 +335,5 @@ async def test_the_graph_tells_verdicts_from_answers_and_gets_no_words() -> None
 async def test_the_graph_gets_no_verdict_on_a_blocked_proposal() -> None:
     room = make_room(PIZZA, limits=("pizza",))
     await room.run()
-    assert Debate(await room.history()).list_checks()
+    assert Debate(await room.history()).list_twin_verdicts()
     assert build_project_facts("p", await room.events()) == []

@@ -10,7 +10,7 @@ from parley.profile.facts import Relationship
 from parley.profile.tastes import Preference
 from parley.profile.work import Skill
 from parley.testing.scripted.evidence import read_items
-from scenarios.library.volatile.twin import Discard
+from scenarios.library.in_memory.twin import Discard
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world
 from tests.unit.actors.world import TwinWorld
 

@@ -15,7 +15,7 @@ from parley.rooms.recommendations import RecommendationRequest
 
 
 @dataclass(frozen=True)
-class VolatileWorkspace:
+class InMemoryWorkspace:
     """A `Workspace` without projects, rooms or an inbox."""
 
     twin: Twin

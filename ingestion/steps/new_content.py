@@ -6,7 +6,7 @@ from itertools import batched
 
 from ingestion.events.authorship import build_item_id
 from ingestion.events.statements import collect_sources
-from ingestion.events.versions import collect_retracted_ids, find_settled
+from ingestion.events.versions import collect_retracted_ids, find_current_revisions
 from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
@@ -20,7 +20,7 @@ _ITEMS_PER_LOOKUP = 1000
 
 
 @dataclass(frozen=True)
-class ImportPlan:
+class NewContent:
     """What is new in a file, and which of that its uploader wrote.
 
     Attributes:
@@ -48,7 +48,7 @@ class ImportPlan:
         return sorted(dict.fromkeys(texts), key=lambda text: text.written_at)
 
 
-async def plan_import(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> ImportPlan:
+async def find_new_content(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> NewContent:
     """Find what the journal lacks of a file. The items that it holds already are tracked in `progress`."""
     known_items, new_items, earlier_files = await _split_known_and_new(stores, file, progress)
     item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
@@ -64,7 +64,7 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
         rulings = await stores.open_history(file.job.person).read_rulings([stored_document])
         if file.document.calendar and str(stored_document.id) in collect_retracted_ids(rulings):
             await stores.documents.report_cautions(file.job, frozenset({"replaced"}))
-    return ImportPlan(
+    return NewContent(
         known_items=known_items,
         new_items=new_items,
         item_texts=item_texts,
@@ -91,9 +91,9 @@ async def _split_known_and_new(
         progress.track(stored)
         file.items.note_stored(stored)
 
-        settled = find_settled(stored)
+        current = find_current_revisions(stored)
         for item in batch:
-            if settled and file.items.identify(item) in settled:
+            if current and file.items.identify(item) in current:
                 known.append(item)
             else:
                 new.append(item)

@@ -23,7 +23,7 @@ from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 
 
-class VolatileLeases:
+class InMemoryLeases:
     """An in-memory implementation of `parley.ports.Leases`. Every call with a stale fence raises `Fenced`."""
 
     def __init__(self) -> None:
@@ -85,10 +85,10 @@ class SharedStream(NamedTuple):
     by_key: dict[str, StoredEvent]
 
 
-class VolatileJournal:
+class InMemoryJournal:
     """An in-memory implementation of `actors.hosting.dependencies.ChatJournal`."""
 
-    def __init__(self, clock: Clock, leases: VolatileLeases) -> None:
+    def __init__(self, clock: Clock, leases: InMemoryLeases) -> None:
         self._clock = clock
         self._leases = leases
         self._streams: dict[str, list[StoredEvent]] = {}

@@ -2,21 +2,21 @@
 
 from negotiation.debate.state import Debate
 from negotiation.room_state.state import RoomHistory
-from parley.rooms.lessons import Lesson, PredictionLesson
+from parley.rooms.feedback import Feedback, PredictionFeedback
 from parley.rooms.submissions import Agreed, GuessAnswered, Objected
 from parley.rooms.verdicts import predict_side
 
 _EVEN_CHANCE = 50
 
 
-def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnswered) -> Lesson | None:
+def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnswered) -> Feedback | None:
     """Return whether a twin had expected an answer to the proposal or its guess, or None if it had taken no side."""
     question = history.get_config().question
     if isinstance(answer, GuessAnswered):
         reply = "confirmed" if answer.is_right else "corrected"
         guess = history.conversation.find_message(answer.question)
         sure = guess.sure if guess else None
-        return PredictionLesson(answer.person, question, answer.question, reply, answer.is_right, sure)
+        return PredictionFeedback(answer.person, question, answer.question, reply, answer.is_right, sure)
 
     verdict = Debate(history).get_verdict(answer.person)
     expects_indifference = not verdict.vetoes and (verdict.sure or 0) > _EVEN_CHANCE
@@ -26,4 +26,4 @@ def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnsw
 
     has_agreed = isinstance(answer, Agreed)
     given = "agreed" if has_agreed else "objected"
-    return PredictionLesson(answer.person, question, answer.proposal, given, has_agreed == (side > 0), verdict.sure)
+    return PredictionFeedback(answer.person, question, answer.proposal, given, has_agreed == (side > 0), verdict.sure)

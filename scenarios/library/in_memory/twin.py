@@ -37,16 +37,16 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
 from parley.records import Memory
 from parley.settings.groups import RoomSettings
-from scenarios.library.volatile.importing import GivenFile, ImportReport, VolatileImporter
-from scenarios.library.volatile.index import VolatileIndex
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
-from scenarios.library.volatile.workspace import VolatileWorkspace
+from scenarios.library.in_memory.importing import GivenFile, ImportReport, InMemoryImporter
+from scenarios.library.in_memory.index import InMemoryIndex
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
+from scenarios.library.in_memory.workspace import InMemoryWorkspace
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
 
 
-class VolatileMemoryStore:
+class InMemoryStore:
     """What a twin needs of a `MemoryStore`: the rows of `Mem0Store`, searched by exact cosine. Nothing expires."""
 
     def __init__(self, embedder: Embedder) -> None:
@@ -135,7 +135,7 @@ class _NotingExtractor:
         return extraction
 
 
-class VolatileTwin:
+class InMemoryTwin:
     """One person, their `journal` and their `twin`. Call `activate` first.
 
     It also serves as the twin's `PeopleLookup`.
@@ -143,8 +143,8 @@ class VolatileTwin:
     Args:
         model: None means offline mode.
         graph: Without one, the twin answers from its profile and its memories alone.
-        memory_store: Replaces the `VolatileMemoryStore`.
-        index: Replaces the `VolatileIndex`.
+        memory_store: Replaces the `InMemoryStore`.
+        index: Replaces the `InMemoryIndex`.
         rooms: Say how sure the twin must be of its words. By default, as sure as on a new server.
 
     Attributes:
@@ -164,13 +164,13 @@ class VolatileTwin:
         *,
         rooms: RoomSettings | None = None,
     ) -> None:
-        leases = VolatileLeases()
+        leases = InMemoryLeases()
         self.person = person
         self.clock = clock
         self.model = model
         self.embedder = embedder
-        self.journal = VolatileJournal(clock, leases)
-        self.importer = VolatileImporter(person, self.journal, clock, model)
+        self.journal = InMemoryJournal(clock, leases)
+        self.importer = InMemoryImporter(person, self.journal, clock, model)
         self._extractor = LlmExtractor(model) if model else fallback.build_extractor()
         thresholds = (rooms or RoomSettings()).thresholds
         self.jobs: TwinJobs = LlmTwinJobs(model, thresholds) if model else fallback.build_twin_jobs()
@@ -182,8 +182,8 @@ class VolatileTwin:
             journal=self.journal,
             leases=leases,
             snapshots=discard,
-            memory_store=memory_store or cast(MemoryStore, VolatileMemoryStore(embedder)),
-            index=index or VolatileIndex(),
+            memory_store=memory_store or cast(MemoryStore, InMemoryStore(embedder)),
+            index=index or InMemoryIndex(),
             graph=graph or discard,
             embedder=embedder,
             people=cast(Any, self),
@@ -207,9 +207,9 @@ class VolatileTwin:
         await self.twin.activate("memory")
         return self
 
-    async def _open_workspace(self) -> VolatileWorkspace:
+    async def _open_workspace(self) -> InMemoryWorkspace:
         """Return what the twin's chat tools work on."""
-        return VolatileWorkspace(self.twin, self.clock)
+        return InMemoryWorkspace(self.twin, self.clock)
 
     def tick(self) -> datetime:
         """Return the time for the person's next words. It is after their last, even if the clock has stopped."""
@@ -310,7 +310,7 @@ class VolatileTwin:
         return frozenset([PROJECT.id])
 
 
-def build_learner(journal: VolatileJournal, twins: Sequence[VolatileTwin]) -> ChoiceLearner:
+def build_learner(journal: InMemoryJournal, twins: Sequence[InMemoryTwin]) -> ChoiceLearner:
     """Return what lets these twins learn from votes and choices, through a journal that has their streams."""
     by_uid = {twin.person.uid: twin for twin in twins}
 

@@ -10,7 +10,7 @@ from parley.rooms.verdicts import TwinVerdicts
 
 
 @dataclass(frozen=True)
-class VoteLesson:
+class VoteFeedback:
     """A person's own vote, with what their twin needs to read it.
 
     Attributes:
@@ -28,7 +28,7 @@ class VoteLesson:
 
 
 @dataclass(frozen=True)
-class LimitLesson:
+class LimitFeedback:
     """A person has said whether a poll's `option` is possible for them."""
 
     answer: LimitAnswered
@@ -37,7 +37,7 @@ class LimitLesson:
 
 
 @dataclass(frozen=True)
-class AgreementLesson:
+class AgreementFeedback:
     """A person agreed to the proposal that a debate has adopted with this `wording`. That rates none of its parts."""
 
     person: str
@@ -48,7 +48,7 @@ class AgreementLesson:
 
 
 @dataclass(frozen=True)
-class PredictionLesson:
+class PredictionFeedback:
     """A person's own `answer` shows whether their twin was right. Only their first on each `subject` counts.
 
     Attributes:
@@ -65,7 +65,7 @@ class PredictionLesson:
 
 
 @dataclass(frozen=True)
-class ReviewLesson:
+class ReviewFeedback:
     """A person's `answer` to the `wording` that their twin has settled. `sure` is None once its room is deleted."""
 
     person: str
@@ -76,4 +76,4 @@ class ReviewLesson:
     sure: int | None
 
 
-type Lesson = ReviewLesson | VoteLesson | LimitLesson | AgreementLesson | PredictionLesson
+type Feedback = ReviewFeedback | VoteFeedback | LimitFeedback | AgreementFeedback | PredictionFeedback

@@ -12,7 +12,7 @@ from parley.rooms.requests import OptionRequest
 from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Period
 from tests.unit.negotiation.brute_force import generate_small, matches_brute_force
-from tests.unit.negotiation.task_plans import TEN_DAYS, ask, list_owners, split, task, work_daily
+from tests.unit.negotiation.task_splits import TEN_DAYS, ask, list_owners, split, task, work_daily
 
 ANA_LOVES_BOTH = {"ana": {"mow": 5, "paint": 4.5}, "ben": {"mow": 1, "paint": 1}}
 

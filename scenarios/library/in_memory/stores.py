@@ -24,17 +24,17 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.extraction import Author, Caution
 from parley.profile.sources import identify_source
 from parley.profile.unread import ReadingStatus, UnreadSource
-from scenarios.library.volatile.journal import VolatileJournal
+from scenarios.library.in_memory.journal import InMemoryJournal
 
 
 async def _ignore(*_: object, **__: object) -> None:
     """Stands for a call that only serves a server's jobs and progress bars."""
 
 
-class VolatileFileJournal:
+class InMemoryFileJournal:
     """What an import needs of `PostgresJournal`. `events` is the person's stream, and grows with it."""
 
-    def __init__(self, journal: VolatileJournal, person: str) -> None:
+    def __init__(self, journal: InMemoryJournal, person: str) -> None:
         self.events = journal.share(twin_address(person)).events
         self.append = journal.append
         self.find = journal.find
@@ -91,7 +91,7 @@ class VolatileFileJournal:
         return [file for file in select(self.events, DocumentImported) if str(file.id) not in replaced]
 
 
-class VolatileTextQueue:
+class InMemoryTextQueue:
     """What an import needs of a `TextQueue`, which describes each method. `texts` has the queued ones by ID."""
 
     def __init__(self, events: Sequence[StoredEvent]) -> None:
@@ -183,7 +183,7 @@ class VolatileTextQueue:
     take_over = report_delay = set_file_aside = _ignore
 
 
-class VolatileUpload:
+class InMemoryUpload:
     """What one upload needs of the `DocumentStore`, the `OriginalStore` and the `Registry`.
 
     Attributes:

@@ -21,7 +21,7 @@ from parley.profile.entries import Statement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, split_as_stored
 
 
-class VolatileRewrite(EventRewrite):
+class InMemoryRewrite(EventRewrite):
     """Changes a copy of one twin's events."""
 
     def __init__(self, events: Sequence[StoredEvent]) -> None:
@@ -70,7 +70,7 @@ async def erase_for_saving(events: Sequence[StoredEvent], fold: ProfileFold) -> 
 
     A server only hides a forgotten sentence of a file, since its person can still erase it there. Here it is erased.
     """
-    rewrite = VolatileRewrite(events)
+    rewrite = InMemoryRewrite(events)
     for copy in select(events, PreferenceStated):
         if copy.event.copy_of in fold.state.forgotten:  # It was spared, and must not go with its original.
             await rewrite.replace(copy, replace(copy.event, copy_of=None))
@@ -103,7 +103,7 @@ def _keep_out_of_imports(request: Forgotten, statements: Mapping[str, Statement]
     return replace(request, silenced=sorted(claims.union(request.silenced)), is_harmless=is_harmless)
 
 
-async def _erase_silenced(rewrite: VolatileRewrite, events: Sequence[StoredEvent], fold: ProfileFold) -> None:
+async def _erase_silenced(rewrite: InMemoryRewrite, events: Sequence[StoredEvent], fold: ProfileFold) -> None:
     """Take the sentences of files and comments that the twin no longer uses out of these events."""
     silenced = fold.state.forgotten_sentences
     found: list[str] = []

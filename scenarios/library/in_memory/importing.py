@@ -30,8 +30,8 @@ from parley.journal import NewEvent, select
 from parley.ports import ChatModel, Clock
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, PreferenceExtractor
-from scenarios.library.volatile.journal import VolatileJournal, VolatileLeases
-from scenarios.library.volatile.stores import VolatileFileJournal, VolatileTextQueue, VolatileUpload
+from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
+from scenarios.library.in_memory.stores import InMemoryFileJournal, InMemoryTextQueue, InMemoryUpload
 
 _load_tokenizer = cache(WordPieceTokenizer)
 
@@ -51,16 +51,16 @@ class ImportReport(NamedTuple):
     cautions: frozenset[Caution]
 
 
-class VolatileImporter:
+class InMemoryImporter:
     """Imports one person's files into a journal, with a `model` for appointments. Unread text stays in the `queue`."""
 
-    def __init__(self, person: Author, journal: VolatileJournal, clock: Clock, model: ChatModel | None = None) -> None:
+    def __init__(self, person: Author, journal: InMemoryJournal, clock: Clock, model: ChatModel | None = None) -> None:
         self._person = person
         self._clock = clock
         self._model = model
-        self._journal = VolatileFileJournal(journal, person.uid)
+        self._journal = InMemoryFileJournal(journal, person.uid)
         self._lock = asyncio.Lock()
-        self.queue = VolatileTextQueue(self._journal.events)
+        self.queue = InMemoryTextQueue(self._journal.events)
 
     async def import_files(
         self, files: Sequence[GivenFile], extractor: PreferenceExtractor, known: Sequence[ProfileEntry] = ()
@@ -71,7 +71,7 @@ class VolatileImporter:
             RejectedInputError: None of the files can be imported.
             LlmUnavailable: The text goes on waiting.
         """
-        upload = VolatileUpload(self._person)
+        upload = InMemoryUpload(self._person)
         stores = self._build_stores(upload)
         reader = QueueReader(stores, self._person.uid, extractor)
 
@@ -87,14 +87,14 @@ class VolatileImporter:
 
     async def answer_replacements(self, links: Collection[str], *, replaces: bool) -> None:
         """Answer the questions of the `FilesLinked` with these journal IDs: replace the earlier notes, or keep them."""
-        stores = self._build_stores(VolatileUpload(self._person))
+        stores = self._build_stores(InMemoryUpload(self._person))
         async with self._lock:
             for link in select(self._journal.events, FilesLinked):
                 if str(link.id) in links:
                     await answer_replacement(stores, link, replaces=replaces)
 
     def _build_stores(self, upload: Any) -> IngestionStores:
-        """Return the pipeline's dependencies, with a `VolatileUpload` for most of them."""
+        """Return the pipeline's dependencies, with a `InMemoryUpload` for most of them."""
         return IngestionStores(
             documents=upload,
             originals=upload,
@@ -110,7 +110,7 @@ class VolatileImporter:
             model=self._model,
         )
 
-    async def _journal_files(self, files: Sequence[GivenFile], upload: VolatileUpload, stores: IngestionStores) -> None:
+    async def _journal_files(self, files: Sequence[GivenFile], upload: InMemoryUpload, stores: IngestionStores) -> None:
         """Run the pipeline on each file. As on a server, a rejected one is an error only if all are."""
         typed = {file.name: file.typed_at for file in files}
         parts = list(_unpack(files, upload.warnings))
@@ -133,16 +133,16 @@ class VolatileImporter:
 
         Only a file that has been replaced is a new upload, which brings it back.
         """
-        digest = sha256(file.data).hexdigest()
-        document = derive_event_id(twin_address(self._person.uid), f"document:{digest}")
-        id = new_transaction() if str(document) in collect_retracted_ids(self._journal.events) else digest[:32]
+        content_hash = sha256(file.data).hexdigest()
+        document = derive_event_id(twin_address(self._person.uid), f"document:{content_hash}")
+        id = new_transaction() if str(document) in collect_retracted_ids(self._journal.events) else content_hash[:32]
         return FileJob(
             upload=id,
             place=0,
             person=self._person.uid,
             project=None,
             name=file.name,
-            sha256=digest,
+            sha256=content_hash,
             media_type="",
             size=len(file.data),
             own=None,
@@ -152,7 +152,7 @@ class VolatileImporter:
             is_description=typed_at is not None,
         )
 
-    async def _report_unknown_authors(self, upload: VolatileUpload) -> None:
+    async def _report_unknown_authors(self, upload: InMemoryUpload) -> None:
         """Warn of each file about whose authors a server would ask, and count it as unread."""
         for stored in select(self._journal.events, DocumentImported):
             file = stored.event
@@ -185,8 +185,8 @@ def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[N
     The files count as understood, because that person cannot be asked to confirm their limits.
     """
     clock = FixedClock(now)
-    journal = VolatileJournal(clock, VolatileLeases())
-    importer = VolatileImporter(Author(uid=person, name=person.title()), journal, clock)
+    journal = InMemoryJournal(clock, InMemoryLeases())
+    importer = InMemoryImporter(Author(uid=person, name=person.title()), journal, clock)
     work = importer.import_files([GivenFile(*file) for file in files.items()], fallback.build_extractor())
     with ThreadPoolExecutor(1) as pool:  # The caller's thread may run an event loop.
         pool.submit(asyncio.run, work).result()

@@ -4,12 +4,12 @@ from copy import replace
 
 from negotiation.poll.state import Poll
 from negotiation.room_state.state import RoomHistory
-from parley.rooms.lessons import Lesson, LimitLesson, PredictionLesson, VoteLesson
+from parley.rooms.feedback import Feedback, LimitFeedback, PredictionFeedback, VoteFeedback
 from parley.rooms.submissions import LeftToTwin, LimitAnswered, Submission, Vote
 from parley.rooms.verdicts import predict_side
 
 
-def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesson | None:
+def find_feedback(history: RoomHistory, submission: Submission, why: str) -> Feedback | None:
     """Return what a twin should learn from input that a room is about to store, if anything. `why` is the reason."""
     if history.get_config().has_debate or not isinstance(submission, Vote | LimitAnswered | LeftToTwin):
         return None
@@ -18,12 +18,16 @@ def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesso
     question = poll.question
     if isinstance(submission, LimitAnswered):
         asked = [option for option in question.options if option.id == submission.option]
-        return LimitLesson(submission, question, asked[0]) if asked else None
+        return LimitFeedback(submission, question, asked[0]) if asked else None
 
-    check = poll.get_check(submission.person)
+    twin_verdicts = poll.get_twin_verdicts(submission.person)
     if isinstance(submission, LeftToTwin):  # "Looks right" is a hit. Otherwise only corrections would be counted.
-        has_predicted = any(predict_side(check.get_verdict(id).expected_score) for id in submission.options or ())
-        return PredictionLesson(submission.person, question, "", "confirmed", is_right=True) if has_predicted else None
+        has_predicted = any(
+            predict_side(twin_verdicts.get_verdict(id).expected_score) for id in submission.options or ()
+        )
+        return (
+            PredictionFeedback(submission.person, question, "", "confirmed", is_right=True) if has_predicted else None
+        )
 
     lists = []
     for listed in question.lists:
@@ -31,4 +35,6 @@ def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesso
         lists.append(replace(listed, options=(*listed.options, *ideas)))
 
     earlier = [vote for vote in history.get_submissions().select(Vote) if vote.person == submission.person]
-    return VoteLesson(submission, replace(question, lists=lists), check, why, earlier[-1] if earlier else None)
+    return VoteFeedback(
+        submission, replace(question, lists=lists), twin_verdicts, why, earlier[-1] if earlier else None
+    )

@@ -5,8 +5,8 @@ import pytest
 from memory.encoders.embedding import make_embedder
 from parley.profile.extraction import Author
 from parley.settings import Settings
-from scenarios.library.volatile.importing import GivenFile
-from scenarios.library.volatile.twin import VolatileTwin
+from scenarios.library.in_memory.importing import GivenFile
+from scenarios.library.in_memory.twin import InMemoryTwin
 from tests.fakes.extraction import ScriptedExtraction, claim
 
 ANA = Author(uid="ana", name="Ana")
@@ -19,7 +19,7 @@ ANSWERS: dict[str, dict[str, object]] = {
 @pytest.mark.parametrize("answer", ANSWERS.values(), ids=list(ANSWERS))
 async def test_a_possible_limit_counts_as_unread(answer: dict[str, object]) -> None:
     settings = Settings()
-    twin = VolatileTwin(ANA, make_embedder(settings), settings.clock, ScriptedExtraction(answer, answer))
+    twin = InMemoryTwin(ANA, make_embedder(settings), settings.clock, ScriptedExtraction(answer, answer))
     await twin.activate()
 
     file = GivenFile("a.md", b"Tea is nice. Sesame closes my throat.")

@@ -11,7 +11,7 @@ import numpy as np
 from memory.retrieval.catalogue import find_day, is_passage, list_appointments, list_labels, read_titled
 from memory.retrieval.index import Advance, IndexStatus, Neighbour, SearchIndex
 from memory.retrieval.keyword_index import USUAL_LENGTH, KeywordIndex, Numbers, Posting
-from memory.retrieval.windows import Window, join_messages, plan_windows
+from memory.retrieval.windows import Window, build_windows, join_messages
 from parley.records import Memory
 from parley.schedule import DateRange
 
@@ -41,7 +41,7 @@ class _Texts:
             for label in list_labels(memory):
                 self.labelled[label].add(number)
         self.memories |= new
-        self.waiting |= {tuple(window.numbers): window for window in plan_windows(new)}
+        self.waiting |= {tuple(window.numbers): window for window in build_windows(new)}
 
     def remove(self, journal_ids: Collection[str]) -> int:
         """Take out the memories of these events, and return their number."""
@@ -61,7 +61,7 @@ class _Texts:
         return len(numbers)
 
 
-class VolatileIndex(SearchIndex):
+class InMemoryIndex(SearchIndex):
     """A `SearchIndex` for a single process, so it checks no lease, and embeds in any order."""
 
     def __init__(self) -> None:
