@@ -112,8 +112,8 @@ class Rooms:
 
         Args:
             guests: For each participant who is not a member of the project, the ID of their invitation link.
-            planner_proposal: The first proposal, if a planner (an outside program) writes it instead of the mediator. It is
-                required if `config.is_plan`.
+            planner_proposal: The first proposal, if a planner (an outside program) writes it instead of the mediator.
+                It is required if `config.is_plan`.
             commit: Appends the room's events in place of this method, so that the caller can add its own writes to the
                 transaction.
         """

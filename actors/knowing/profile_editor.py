@@ -216,7 +216,7 @@ class ProfileEditor:
                 await dependencies.journal.append([new], new_transaction(), fence=self._memory.fence)
 
     async def confirm_summary(self, summary_id: str) -> None:
-        """Confirm the summary with this ID. Safe to retry. Raises RequestError (409): see `build_confirmation_events`."""
+        """Confirm a summary. Safe to retry. Raises RequestError (409): see `build_confirmation_events`."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()

@@ -60,8 +60,8 @@ class Briefing:
         confided: By person ID, that person's private messages to the mediator, and the mediator's questions to them
             with any answers.
         current_proposal: The proposal that is currently posted, if any.
-        rejection: Why the mediator's last attempt was rejected, such as a leak or a veto, or why `current_proposal` has become
-            impossible.
+        rejection: Why the mediator's last attempt was rejected, such as a leak or a veto, or why `current_proposal`
+            has become impossible.
         may_ask: The IDs of the people to whom the mediator may put a private question.
         must_propose: The mediator must return a proposal. If False, it may return only questions, and wait.
         unchecked: Requirements in the question that code cannot check, so that the mediator has to observe them.
@@ -116,7 +116,7 @@ class Mediator(Protocol):
         """
 
     async def read_facts(self, question: RoomQuestion, planner_proposal: ProposalSubmitted, now: datetime) -> Option:
-        """Convert `planner_proposal`, a proposal written by a planner (an outside program), to an `Option` for twins to judge.
+        """Convert the proposal of a planner (an outside program) to an `Option` for twins to judge.
 
         The option keeps the proposal's wording. It also has the structured facts (meetings, costs, dishes and tasks)
         found in that wording, and the IDs of the earlier decisions that adopting it would cancel.

@@ -366,7 +366,7 @@ class Pass:
             briefing: The input from which the mediator wrote the move.
 
         Returns:
-            The parts of the move that may be shown, the twins' responses, and a `rejection` if the move must be revised.
+            The parts of the move that may be shown, the twins' responses, and a `rejection` if it must be revised.
         """
         await self._stop_if_obsolete()
         debate = self._debate

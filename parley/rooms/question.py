@@ -41,7 +41,7 @@ class RoomQuestion(Value):
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
         cited: The IDs of the twin's entries that the mediator has: for a verdict all, for a reply those in its note,
             and for a new position those that it has added to that. Never stored.
-        planner_text: A planner's latest text, with any diff. Its title alone need not say what it is about. Never stored.
+        planner_text: A planner's latest proposal, with any diff, since the title may not name the topic. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
     """
 

@@ -140,8 +140,8 @@ class TwinVerdicts(Value):
 
     Attributes:
         workload: How much work the person can take on. Set only if an option has an unassigned task.
-        limits_version: The result of `Representative.compute_limits_version` just before judging. If that hash has changed,
-            the room asks for new verdicts before it closes.
+        limits_version: The result of `Representative.compute_limits_version` just before judging. If that hash has
+            changed, the room asks for new verdicts before it closes.
         limits_digest: A hash of the limits that the person has stated, without appointments. If it differs from the
             hash stored with the twin's opening statement, the twin's confidential note to the mediator is out of date.
         may_speak: The person lets the twin speak in this project, and not only vote.
