@@ -9,15 +9,13 @@ PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/histories tests/unit
-# These kill processes or grow a long history, which takes too long for CI.
-NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 HAS_JAVA := java --version 2>/dev/null | awk 'NR == 1 { major = $$2 + 0 } END { exit major < 25 }'
 HAS_NODE := command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'
 
-.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-core test-slow test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 24
@@ -42,16 +40,18 @@ demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dati
 	@$(PARLEY) demo
 
 test: .venv/.dev ## Test the rules, the stores, and a journey each on Ray and in a browser
-	@$(PYTEST) -m "not slow" $(QUICK)
+	@$(PYTEST) -m "not slow and not core" $(QUICK)
 
-test-slow: .venv/.dev ## Test the rest: every feature on a server, fuzzing, crashes, a cluster and the benchmarks
+test-core: .venv/.dev ## Test access, privacy, erasure, upgrades, crashes on Ray and the page's main paths
+	@$(MAKE) --no-print-directory npm-for-tests
+	@$(PYTEST) -m "core and not slow" --ignore tests/unit
+
+test-slow: .venv/.dev ## Test the rest, or one PART=api|page|bot|integration|unit|crashes|benchmarks
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
+ifeq ($(filter-out crashes,$(PART)),)
 	@$(PY) -m pytest -q $(ALONE)
-	@$(PYTEST) -m slow --ignore $(ALONE)
-
-test-ci: .venv/.dev ## Run test-slow without the files in NOT_IN_CI
-	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
-	@$(PYTEST) -m slow $(addprefix --ignore ,$(NOT_IN_CI))
+endif
+	@$(PYTEST) -m slow --ignore $(ALONE) $(addprefix --part ,$(PART))
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
@@ -100,7 +100,7 @@ check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 $(OUTPUT_SYNC) lint unit-tests
 
 unit-tests:
-	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit
+	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not core and not hypothesis" tests/unit
 	@$(PY) -m pytest -q tests/architecture
 
 neo4j: .venv/.ready ## Download and start Neo4j (needs Java 25 and Maven)

@@ -28,11 +28,12 @@ def pytest_itemcollected(item: pytest.Function) -> None:
         item.add_marker(NEEDS_CHROMIUM)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
     """Yield a headless Chromium.
 
-    Not for the session: while Playwright runs, its event loop keeps this thread from async tests.
+    tests/conftest.py stops it before a test without a browser: while Playwright runs, its event loop keeps this thread
+    from async tests.
     """
     assert CHROMIUM, "CI needs Chromium: apt-get install chromium-headless-shell"
     expect.set_options(timeout=TIMEOUT_MS)

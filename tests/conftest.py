@@ -15,19 +15,20 @@ from parley.settings.model_choice import LLM_VARIABLES  # Its package turns tele
 for name in [variable for variable in os.environ if variable.startswith(LLM_VARIABLES)]:
     del os.environ[name]  # No test may spend a developer's key.
 
-pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures", "tests.browser_fixtures"]
+pytest_plugins = [
+    "tests.suites",
+    "tests.own_processes",
+    "tests.prerequisites",
+    "tests.stores_fixtures",
+    "tests.graph_fixtures",
+    "tests.browser_fixtures",
+]
 
 # Neither a busy machine nor chance may fail a property test. `--hypothesis-profile=default` tries new examples.
 hypothesis.settings.register_profile(
     "repeatable", deadline=None, derandomize=True, suppress_health_check=[hypothesis.HealthCheck.too_slow]
 )
 hypothesis.settings.load_profile("repeatable")
-
-SLOW_FOLDERS = ("plugins/", "tests/architecture/", "tests/bot/", "tests/e2e/", "tests/integration/")
-"""Left to `make test-slow`."""
-
-FUZZED_FOLDERS = ("tests/unit/parsers/", "tests/unit/ingestion/", "tests/unit/extraction/")
-"""Their Hypothesis tests are left to `make test-slow` too."""
 
 SHARED_SERVERS = ("server", "ingestion_env", "keyless_server", "ray_startup")
 """Fixtures of tests/e2e/conftest.py: servers that many files share.
@@ -43,9 +44,9 @@ GROUPS = ("other servers", "main server", "bot", "journeys", "stores", "")
 
 
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Use a worker for each core, and one more for the slow tests, which mostly wait for a server."""
+    """Use a worker for each core, and one more for the core and slow tests, which mostly wait for a server."""
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    spare = 0 if "not slow" in config.option.markexpr else 1
+    spare = 0 if "not core" in config.option.markexpr else 1
     return min(cores, MAX_CORES) + spare
 
 
@@ -71,6 +72,10 @@ def list_shared_servers(item: pytest.Item | None) -> list[str]:
     ]
 
 
+def uses_browser(item: pytest.Item | None) -> bool:
+    return "browser" in getattr(item, "fixturenames", ())
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection() -> Iterator[None]:
     """Pause garbage collection while modules are imported, and exclude them from it afterwards."""
@@ -83,12 +88,6 @@ def pytest_collection() -> Iterator[None]:
         gc.enable()
 
 
-def mark_if_slow(item: pytest.Function) -> None:
-    is_fuzzing = item.nodeid.startswith(FUZZED_FOLDERS) and hypothesis.is_hypothesis_test(item.function)
-    if is_fuzzing or item.nodeid.startswith(SLOW_FOLDERS):
-        item.add_marker(pytest.mark.slow)
-
-
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Group tests by file, or by the server or the stores that they share, so that each is started once.
@@ -96,16 +95,17 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     The unit tests come last and fill the gaps.
     """
     for item in items:
-        mark_if_slow(item)  # Unlike pytest_itemcollected, this hook also sees the tests in plugins/.
         item.add_marker(pytest.mark.xdist_group(get_group(item) or str(item.path)))
-    items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item)))
+    items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item), not uses_browser(item)))
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """Stop a shared server that the next test does not need."""
+    """Stop the browser and each shared server that the next test does not need."""
     request = getattr(item, "_request", None)
-    for name in set(list_shared_servers(item)) - set(list_shared_servers(nextitem)) if request is not None else ():
+    unneeded = ["browser"] if uses_browser(item) and not uses_browser(nextitem) else []
+    unneeded += set(list_shared_servers(item)) - set(list_shared_servers(nextitem))
+    for name in unneeded if request is not None else ():
         request._get_active_fixturedef(name).finish(request)
 
 

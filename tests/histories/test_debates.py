@@ -14,7 +14,7 @@ FRANK = ((4, 4, 4), True, True)
 EVERYBODY = slice(None)
 
 
-@pytest.mark.slow
+@pytest.mark.core
 def test_generated_histories_break_no_rule() -> None:
     DebateMachine.play(40, random_seed=0)
 

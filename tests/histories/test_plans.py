@@ -14,7 +14,7 @@ TASK = Point("task")
 """All of Ben's hours in the first week."""
 
 
-@pytest.mark.slow
+@pytest.mark.core
 def test_generated_histories_break_no_rule() -> None:
     PlanMachine.play(50, random_seed=0)
 

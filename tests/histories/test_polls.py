@@ -12,7 +12,7 @@ WITH_LINK = {"wait_for_people": True, "admits_guests": True}
 FOR_THE_FIRST = ("yes", "if_need_be", "if_need_be")
 
 
-@pytest.mark.slow
+@pytest.mark.core
 def test_generated_histories_break_no_rule() -> None:
     PollMachine.play(30, random_seed=0)
 
