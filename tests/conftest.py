@@ -96,7 +96,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """
     for item in items:
         item.add_marker(pytest.mark.xdist_group(get_group(item) or str(item.path)))
-    items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item), not uses_browser(item)))
+    items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item)))
 
 
 @pytest.hookimpl(trylast=True)
