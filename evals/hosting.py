@@ -130,7 +130,7 @@ class _Factory:
         await owner.activate()
         memory = owner.twin.memory
         await index.write(person, [], advance=Advance(memory.fence, 0, len(events)))
-        memory.unprojected.clear()
+        memory.projections.unprojected.clear()
         journal[:] = events[-1:] * len(events)  # On a server, the events stay in Postgres.
         return _Guest(owner)
 
@@ -139,7 +139,7 @@ def _write_entry(number: int, prose: ProseGenerator) -> PreferenceStated:
     """Return an entry as an LLM imports it from a chat."""
     at = _CLOCK.now() - timedelta(hours=number)
     quote = prose.make_sentence()
-    digest = sha256(quote.encode()).hexdigest()
+    content_hash = sha256(quote.encode()).hexdigest()
     statement = Statement(
         value=Preference(subject=f"{prose.make_word()} {prose.make_word()} {prose.make_word()}", score=0.6),
         quote=quote,
@@ -148,12 +148,14 @@ def _write_entry(number: int, prose: ProseGenerator) -> PreferenceStated:
         valid_from=at,
         source_file="WhatsApp Chat with Sam.txt",
         span=Span(document="0" * 64, start=200 * number, end=200 * number + len(quote)),
-        sentences=(digest[:32],),
+        sentences=(content_hash[:32],),
         audience="group",
         wording=prose.make_sentence(),
         filed_under="food",
     )
-    return PreferenceStated(statement=statement, revision=Revision(item=digest[:32], digest=digest, read_at=at))
+    return PreferenceStated(
+        statement=statement, revision=Revision(item=content_hash[:32], digest=content_hash, read_at=at)
+    )
 
 
 def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:

@@ -4,7 +4,6 @@ The generator selects targets; nothing here interprets language.
 """
 
 import asyncio
-from collections import defaultdict
 from collections.abc import Iterable, Sequence, Set
 from contextlib import suppress
 from copy import replace
@@ -23,22 +22,21 @@ from actors.chatting.confirmation import (
     describe_unused,
     describe_wordings,
 )
+from actors.chatting.follow_ups import get_last_answer
 from actors.chatting.interface import AnswerRequest, CommandTarget, Selection
 from actors.chatting.retrieval import Retrieval
+from actors.chatting.sentences import SplitText, cut_sentences, locate_entry, split_memories, split_sentences
 from actors.chatting.tasks import TASK_ACTIONS, mark_tasks
 from actors.hosting.dependencies import TwinDependencies
 from actors.knowing.profile.citations import (
     cite_entries,
     contains_words,
-    is_source,
-    may_answer_for_owner,
 )
 from actors.knowing.profile.corrections import build_correction, build_correction_events
 from actors.knowing.profile.fold import ProfileFold
-from actors.knowing.profile.memories import cite_memory
 from actors.knowing.retraction import build_forgetting_events, list_exchange_ids, preview_events
 from actors.knowing.similarity import SimilarityService
-from parley.chat import Answer, GroupQuestion, PickList, Receipt
+from parley.chat import Answer, PickList, Receipt
 from parley.commands import Command
 from parley.description import join_phrases
 from parley.errors import LlmError, RetrievalError
@@ -49,7 +47,7 @@ from parley.profile.claims import collect_claims, identify_claim, is_outdated
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
-from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, split_as_stored
+from parley.profile.withheld import fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, remove_quotations
 from parley.text.words import collect_stems, measure_overlap, split_words
@@ -87,26 +85,6 @@ class CommandResult(NamedTuple):
 
     answer: Answer
     events: Sequence[NewEvent] = ()
-
-
-class PickedTargets(NamedTuple):
-    """The command for which a list was offered, and the keys of the targets that the owner picked from it."""
-
-    command: Command
-    keys: list[str]
-
-
-class _Source(NamedTuple):
-    """One of the owner's texts. A derived one, such as a summary, is never kept in part."""
-
-    evidence: Evidence
-    is_derived: bool
-    sentences: dict[str, str]  # by fingerprint
-
-    @property
-    def event_id(self) -> str:
-        """The journal ID of the event that holds the text."""
-        return self.evidence.id.partition(":")[0]
 
 
 @dataclass(frozen=True)
@@ -184,7 +162,7 @@ class CommandRunner:
         return await self._carry_out(targets, candidates, sources)
 
     async def _apply(
-        self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[_Source]
+        self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[SplitText]
     ) -> CommandResult:
         """Carry out the command if its targets are certain, or else offer a list to pick from.
 
@@ -199,9 +177,9 @@ class CommandRunner:
         return self._decline(self._ask_to_pick(targets or await self._list_likeliest(candidates), sources))
 
     def _may_share_at_once(self, targets: Sequence[CommandTarget]) -> bool:
-        """Whether the owner's leave is enough: for what was just said, if at most its context keeps it back.
+        """Whether to share without a pick list: only entries just stated, and private at most by their context.
 
-        Anything else needs a pick, and so does leave that has words in quotation marks, which may be somebody else's.
+        A request with words in quotation marks always needs a pick, since they may be somebody else's.
         """
         return (
             self.command.quote in remove_quotations(self.request.command_text)
@@ -210,7 +188,7 @@ class CommandRunner:
         )
 
     async def _carry_out(
-        self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
+        self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[SplitText]
     ) -> CommandResult:
         """Build the answer and the events that forget, hide, share or switch off the targets."""
         entries = _list_entries(targets)
@@ -228,12 +206,12 @@ class CommandRunner:
         return CommandResult(Answer(text=text, evidence=cite_entries(entries)), events)
 
     def _has_unrecorded_rest(self) -> bool:
-        """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
+        """Whether the rest of the message states something that gave no entry and is not to be forgotten."""
         if self.recorded.entries or self.command.is_bare_forget:  # "I said X. Forget that."
             return False
         return bool(collect_stems(self._rest))
 
-    async def _load_sources(self) -> list[_Source]:
+    async def _load_sources(self) -> list[SplitText]:
         """Load the owner's memories, and this message up to the command, split into sentences that may be forgotten.
 
         The list is empty for any command but "forget". Raises RetrievalError.
@@ -253,8 +231,8 @@ class CommandRunner:
             whose="own",
             valid_from=self.message.occurred_at,
         )
-        sources = await asyncio.to_thread(_split_memories, memories, excluded, self.fold.state.forgotten_sentences)
-        return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
+        sources = await asyncio.to_thread(split_memories, memories, excluded, self.fold.state.forgotten_sentences)
+        return [*sources, SplitText(current, False, split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
         """Map each sentence of the memories closest to the command's topic, by fingerprint, to its memory's cosine."""
@@ -262,10 +240,10 @@ class CommandRunner:
             return {}
         namespace = await self.retrieval.load_namespace()
         found = await namespace.find_similar(self.command.topic, _MAX_SIMILAR)
-        return {key: memory.score for memory in reversed(found) for key in _split_sentences(memory.text)}
+        return {key: memory.score for memory in reversed(found) for key in split_sentences(memory.text)}
 
     def _list_candidates(
-        self, entries: Sequence[ProfileEntry], sources: Sequence[_Source], similar: dict[str, float]
+        self, entries: Sequence[ProfileEntry], sources: Sequence[SplitText], similar: dict[str, float]
     ) -> list[CommandTarget]:
         """List the command's possible targets, the closest to its topic first or, without one, those just talked about.
 
@@ -280,7 +258,7 @@ class CommandRunner:
 
         sentences = {key: text for source in sources for key, text in source.sentences.items()}
         targets = [
-            CommandTarget(entry.id, self._name_entry(entry), _locate_entry(entry, sources, sentences.keys()), entry)
+            CommandTarget(entry.id, self._name_entry(entry), locate_entry(entry, sources, sentences.keys()), entry)
             for entry in reversed(entries)
             if entry.id not in later
             and (self.command.action != "share" or entry.audience != "group" or entry.id in recent)
@@ -309,7 +287,7 @@ class CommandRunner:
         return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
-        """List what is closest to the topic first, without what the command would not change.
+        """List the targets that the command would change, the closest to its topic first.
 
         The store compares whole passages. Here, "the doctor" finds the one sentence about Dr Patel in them.
         """
@@ -325,7 +303,7 @@ class CommandRunner:
         return [target for _, target in ranked]
 
     def _would_change(self, entry: ProfileEntry | None) -> bool:
-        """Return whether the command would change an entry that still holds. It always would a sentence (None)."""
+        """Return whether the command would change an entry that still holds. True for a sentence (None)."""
         if entry is None:
             return True
         is_hidden = self.command.action == "keep_private" and entry.confidential
@@ -333,11 +311,11 @@ class CommandRunner:
         return not (is_hidden or is_unused or entry.superseded_at)
 
     def _find_recent(self) -> set[str]:
-        """Return the keys that "that" may mean: what was stated just now, or used in the last answer."""
+        """Return the keys of the targets that "that" may refer to: those just stated, or cited in the last answer."""
         if split_words(self._lead_in) or (self.recorded.entries and self.command.action != "forget"):
-            return {*_split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
+            return {*split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
 
-        answer = _get_last_answer(self.turns)
+        answer = get_last_answer(self.turns)
         if answer is None or len(self.turns) < 2:
             return set()
         previous = self.turns[-2]
@@ -345,13 +323,13 @@ class CommandRunner:
             return set()
 
         if answer.evidence and not answer.recorded:  # After a question, "that" is what the twin answered.
-            return {key for cited in answer.evidence for key in (cited.id, *_split_sentences(cited.quote))}
+            return {key for cited in answer.evidence for key in (cited.id, *split_sentences(cited.quote))}
         stated = (entry.id for entry in self.fold.profile.entries if entry.stated_at == previous.occurred_at)
-        return {*_split_sentences(previous.event.content), *stated}
+        return {*split_sentences(previous.event.content), *stated}
 
     @property
     def _lead_in(self) -> str:
-        """What the owner typed before the command, in the same message."""
+        """The text before the command, in the same message."""
         return self.request.command_text.partition(self.command.quote)[0]
 
     def _decline(self, answer: Answer) -> CommandResult:
@@ -367,7 +345,7 @@ class CommandRunner:
             return CommandResult(answer, events)
         return CommandResult(answer, self._withhold_messages())
 
-    def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
+    def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[SplitText]) -> Answer:
         """Build an answer that offers up to eight numbered targets to pick from, or says that none was found."""
         action = self.command.action
         named = dict(islice(_name_targets(targets).items(), _MAX_PICKABLE))
@@ -408,7 +386,7 @@ class CommandRunner:
         return events
 
     def _withhold_last_words(self) -> CommandResult:
-        """Keep out of rooms what the owner wrote just before the command, in this message or the previous one.
+        """Keep out of rooms the owner's text just before the command, in this message or the previous one.
 
         A message counts in rooms even if it gave no entry.
         """
@@ -424,7 +402,7 @@ class CommandRunner:
         return build_correction(self.fold, [*earlier, own], "do_not_use", f"{own}:words", self.message.occurred_at)
 
     async def _forget(
-        self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
+        self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[SplitText]
     ) -> CommandResult:
         """Build the answer and the events that forget the targets, their repetitions and the sentences that state them.
 
@@ -446,7 +424,7 @@ class CommandRunner:
                 in_files |= source.sentences.keys() & sentences
 
         earlier = [source for source in sources if source.event_id != str(self.message.id)]
-        event_ids, left = _cut_sentences(earlier, sentences)
+        event_ids, left = cut_sentences(earlier, sentences)
         ids = (*(entry.id for entry in entries), *event_ids)
         retraction = Forgotten(
             ids=ids,
@@ -505,11 +483,11 @@ class CommandRunner:
 
     async def _mark_tasks(self, keys: Sequence[str] = ()) -> CommandResult:
         """Mark the tasks that the message means, or those with the `keys` that the owner has picked by number."""
-        last = _get_last_answer(self.turns)
+        last = get_last_answer(self.turns)
         return CommandResult(await mark_tasks(self.command, self.request, last, keys, self.dependencies))
 
     async def _undo(self) -> CommandResult:
-        """Bring back what the previous message made the twin forget, or say that it is too late."""
+        """Undo the previous message's "forget" command, or say that it is too late."""
         buffer = self.fold.state.undo_buffer
         stored = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
         if stored is None or not isinstance(stored.event, Forgotten):
@@ -530,10 +508,9 @@ class CommandRunner:
     ) -> list[NewEvent]:
         """Build the events of a retraction, extended to forget this message and its answer too.
 
-        What the message says besides the command is kept, except the `sentences` (fingerprints) and `claims` that are
-        being forgotten.
+        The rest of the message is kept, except the `sentences` (fingerprints) and `claims` that are being forgotten.
         """
-        rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
+        rest = " ".join(text for key, text in split_sentences(self._rest).items() if key not in sentences)
         left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
 
         tainted = self._restated
@@ -590,99 +567,6 @@ class CommandRunner:
 def make_copy_key(message: StoredEvent[MessageSent], entry_id: str) -> str:
     """Return the key of the event by which a command keeps an entry whose words it forgets."""
     return f"spared:{message.id}:{entry_id}"
-
-
-def find_picked(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]) -> PickedTargets | None:
-    """Return the command and its targets' keys, if the message has nothing but numbers from the last answer's list."""
-    answer = _get_last_answer(turns)
-    if answer is None or answer.pick_list is None or turns[-1].version > message.version:  # sent before the list
-        return None
-
-    keys = dict(enumerate(answer.pick_list.keys, 1))
-    words = [word for word in split_words(message.event.content) if word != "and"]
-    if not words or not all(word.isdecimal() and len(word) < 3 and int(word) in keys for word in words):
-        return None
-
-    command = Command(action=answer.pick_list.action, quote=message.event.content)
-    return PickedTargets(command, [keys[int(word)] for word in words])
-
-
-def find_approved(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]) -> GroupQuestion | None:
-    """Return the question for other twins that the last answer has shown, if the message is just its approval."""
-    answer = _get_last_answer(turns)
-    if answer is None or turns[-1].version > message.version:  # sent before the question was shown
-        return None
-
-    offered = answer.group_question
-    said = message.event.content.strip(" .\n").capitalize()
-    return offered if offered and offered.readers and said == offered.approval else None
-
-
-def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:
-    """Return the twin's answer if it is the last of the turns, or else None."""
-    answered = select_events(turns[-1:], MessageAnswered)
-    return answered[0].answer if answered else None
-
-
-def _split_sentences(text: str, stored: Set[str] = frozenset()) -> dict[str, str]:
-    """Return a text's sentences by their fingerprints, as `split_as_stored` finds them, except those without words."""
-    sentences = filter(split_words, split_as_stored(text, stored))
-    return {fingerprint_sentence(sentence): sentence.strip() for sentence in sentences}
-
-
-def _split_memories(memories: Iterable[Memory], excluded: Set[str], silenced: Set[str]) -> list[_Source]:
-    """Return a source, with its sentences, for each memory that speaks for the owner.
-
-    Memories of profile entries and of `excluded` journal IDs are left out. `silenced` are stored fingerprints.
-    """
-    sources = []
-    for memory in sorted(memories, key=lambda memory: memory.metadata.get("part") or 0):
-        if memory.metadata["journal_id"] in excluded or memory.metadata["source"] == "profile":
-            continue
-        evidence = cite_memory(memory)
-        if may_answer_for_owner(evidence):
-            is_derived = memory.metadata["domain"] in ("summary", "choice")
-            sources.append(_Source(evidence, is_derived, _split_sentences(memory.text, silenced)))
-    return sources
-
-
-def _locate_entry(entry: ProfileEntry, sources: Sequence[_Source], sentences: Set[str]) -> frozenset[str]:
-    """Return the fingerprints of an entry's quote and of the sentences that it is part of."""
-    parts = _split_sentences(entry.quote)
-    if parts and parts.keys() <= sentences:
-        return frozenset(parts)
-
-    origins = [source for source in sources if is_source(source.evidence, entry)]
-    around = [(key, text) for source in origins for key, text in source.sentences.items()]
-    whole = [key for key, text in around if any(contains_words(text, part) for part in parts.values())]
-    return frozenset([*parts, *whole] or [entry.id])
-
-
-def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[list[str], list[Remainder]]:
-    """Return the IDs of the events that have a sentence with one of these fingerprints, and their remaining text.
-
-    A piece of a file is not listed if it says anything else.
-    """
-    events: dict[str, list[_Source]] = defaultdict(list)
-    for source in sources:
-        events[source.event_id].append(source)
-
-    event_ids: list[str] = []
-    left: list[Remainder] = []
-    for event_id, parts in events.items():
-        if all(sentences.isdisjoint(part.sentences) for part in parts):
-            continue
-
-        rests = []
-        for part in parts:
-            rest = " ".join(text for key, text in part.sentences.items() if key not in sentences)
-            if rest and not part.is_derived:
-                rests.append((rest, part.evidence.valid_from))
-
-        if not (rests and parts[0].evidence.source_file):  # A file stays whole, and its sentence is silenced.
-            event_ids.append(event_id)
-            left += [Remainder(text=text, said_at=at) for text, at in rests if at]
-    return event_ids, left
 
 
 def _list_entries(targets: Iterable[CommandTarget]) -> list[ProfileEntry]:

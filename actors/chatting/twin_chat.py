@@ -25,7 +25,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from actors.chatting.commands import CommandRunner, find_approved, find_picked, make_copy_key
+from actors.chatting.commands import CommandRunner, make_copy_key
 from actors.chatting.confirmation import (
     IMPORT_RUNNING,
     LIMITS_LINK,
@@ -40,6 +40,7 @@ from actors.chatting.confirmation import (
     report_remaining_limits,
 )
 from actors.chatting.decisions import FoundDecision
+from actors.chatting.follow_ups import find_approved, find_picked
 from actors.chatting.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chatting.portrait import count_messages
 from actors.chatting.request import build_request
@@ -403,8 +404,8 @@ class TwinChat:
 
     async def _load_unindexed(self, message: StoredEvent[MessageSent]) -> list[Memory]:
         """Return the earlier messages, of any session, that a search would miss because they are not yet indexed."""
-        await self._memory.load_backlog()
-        return self._build_memories(self._memory.unprojected, before=message.version)
+        await self._memory.projections.load_backlog()
+        return self._build_memories(self._memory.projections.unprojected, before=message.version)
 
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
         """Convert the chat messages among `events` to `Memory` objects, as the vector store would return them.

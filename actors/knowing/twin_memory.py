@@ -1,12 +1,10 @@
-"""What a twin knows: its person's journal, folded into a profile and projected into the stores."""
+"""A twin's memory: its person's journal, folded into a profile. `projections.py` copies it to the other stores."""
 
 import asyncio
 import logging
 import weakref
-from bisect import bisect_right
 from collections.abc import Collection, Sequence
 from copy import replace
-from datetime import datetime
 from functools import partial
 
 from actors.chatting.retrieval import Retrieval
@@ -15,45 +13,32 @@ from actors.knowing.consolidation.consolidator import Consolidator, StepResult
 from actors.knowing.indexing import Indexer
 from actors.knowing.profile.corrections import build_inherited_secret_events
 from actors.knowing.profile.fold import ProfileFold, Snapshot
-from actors.knowing.profile.memories import (
-    as_stored,
-    build_profile_memory,
-    list_retracted_ids,
-    make_style_memory_id,
-    make_value_summary_id,
-)
 from actors.knowing.profile.withdrawals import build_disclosure_withdrawals, find_restricted, fingerprint_restricted
-from actors.knowing.reconciliation import repair_projections, write_projections
+from actors.knowing.projections import Projections
 from actors.knowing.recording import Recorder
-from actors.knowing.retraction import load_restored
 from actors.knowing.selection import EntrySelector
-from graph.ontology import twin
 from memory.retrieval.namespace import Namespace
 from memory.retrieval.nearest import EntryVectors
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
-from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated
-from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
-from parley.journal import NewEvent, StoredEvent, select, select_events
+from parley.events.twin import ExtractionFinished
+from parley.identity import derive_id, is_sample, new_transaction, twin_address
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
-from parley.profile.caching import cache_per_profile
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
-from parley.profile.history import find_linked_ends
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
 from parley.profile.unread import ReadingStatus, UnreadCause
-from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
-from parley.text.style import WritingStyle, describe_style
+from parley.text.style import WritingStyle
 
 log = logging.getLogger(__name__)
 
-_BATCH_SIZE = 1000
 _FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
 _MAX_AWAITED_EVENTS = 5000  # a few seconds of indexing
 _SNAPSHOT_INTERVAL = 200  # events
@@ -65,18 +50,12 @@ _ENTRY_MB = 0.015  # with its vector; an appointment or a choice counts the same
 _UNPROJECTED_MB = 0.008  # an imported message
 
 
-@cache_per_profile
-def _list_linked(profile: Profile) -> list[tuple[ProfileEntry, datetime]]:
-    """Return when each linked entry ends. A corrected entry differs here too, since its fact has lost its end."""
-    return [(profile.by_id[id], end) for id, end in find_linked_ends(profile).items()]
-
-
 class TwinMemory:
     """Follows one person's journal, and is the only writer of their projections: the search index, Mem0 and the graph.
 
     Events take two paths. `catch_up` folds them into the profile at once. `observe` later writes them to Mem0 and
-    the graph, and until then they wait in `unprojected`. The index gets them at that time, or before the next search.
-    Besides, `read_messages` turns new text into entries, and `consolidate` links them.
+    the graph, and until then they wait in `projections.unprojected`. The index gets them at that time, or before the
+    next search. Besides, `read_messages` turns new text into entries, and `consolidate` links them.
 
     Methods may run concurrently. Once another instance has claimed the lease, every write raises `Fenced`.
     """
@@ -89,53 +68,50 @@ class TwinMemory:
 
         # In a reference cycle, an evicted twin would keep its memory until the next full garbage collection.
         weak_self = weakref.proxy(self)
-        list_unprojected = partial(TwinMemory._list_unprojected, weak_self)
         load_namespace = partial(TwinMemory.load_namespace, weak_self)
 
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         expand = dependencies.jobs.write_searches
         self._vectors = EntryVectors(principal.uid, dependencies.memory_store, dependencies.embedder)
-        self.selector = EntrySelector(self.fold, self._vectors, expand, list_unprojected)
-        self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self._indexer = Indexer(principal.uid, dependencies)
         self._namespace = Namespace(principal.uid, dependencies.index, dependencies.memory_store, dependencies.embedder)
+        self.projections = Projections(
+            principal, dependencies, self.fold, self._indexer, self._namespace, self._vectors
+        )
+        self.selector = EntrySelector(self.fold, self._vectors, expand, self.projections.list_unprojected)
+        self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self.retrieval = Retrieval(principal, dependencies, load_namespace, self.selector)
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
-        self._is_over_budget = False  # whether that is why a message was last left to the queue
-        self._stalled_messages: set[str] = set()  # the IDs of those that were left to it
+        self._is_over_budget = False  # whether the LLM budget was why a message was last left to the queue
+        self._stalled_messages: set[str] = set()  # the IDs of the messages that were left to the queue
 
-        self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
-        self._projected_to = 0  # the last journal version in Mem0 and the graph
         self._snapshot_position = 0  # the last journal version in the stored snapshot
-        self._skipped_to = 0  # Events up to this version came in a snapshot, so `unprojected` may lack them.
-        self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._linked: list[tuple[ProfileEntry, datetime]] | None = None  # as the graph has them, if that is known
 
         self._read_lock = asyncio.Lock()
         self._extraction_lock = asyncio.Lock()
         self._consolidation_lock = asyncio.Lock()
         self._withdrawal_lock = asyncio.Lock()
         self._projection_lock = asyncio.Lock()
-        self._backlog_lock = asyncio.Lock()
 
     async def activate(self, owner: str) -> None:
         """Claim the lease for the host `owner`, restore the last snapshot and read the newer events."""
-        epoch, self._projected_to = await self._dependencies.leases.claim(self._stream, owner)
+        epoch, self.projections.projected_to = await self._dependencies.leases.claim(self._stream, owner)
         self._fence = Fence(address=self._stream, epoch=epoch)
 
         if stored := await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA):
             snapshot, events = stored
             self.fold.restore(Snapshot.model_validate_json(snapshot), events)
             self._snapshot_position = self.fold.position
-            self._skipped_to = self.fold.position
+            self.projections.skipped_to = self.fold.position
 
         await self.catch_up()
         await self._save_snapshot_if_due()
 
     def estimate_size_mb(self) -> float:
         """Estimate the memory that the twin takes, from the events that it holds. Its history stays in the stores."""
-        return _EMPTY_TWIN_MB + _ENTRY_MB * len(self.fold.state.lasting) + _UNPROJECTED_MB * len(self.unprojected)
+        backlog_mb = _UNPROJECTED_MB * len(self.projections.unprojected)
+        return _EMPTY_TWIN_MB + _ENTRY_MB * len(self.fold.state.lasting) + backlog_mb
 
     async def load_vectors(self) -> None:
         """Load the entries' vectors ahead of the first search. Raises RetrievalError."""
@@ -192,11 +168,11 @@ class TwinMemory:
 
     @property
     def _has_upkeep(self) -> bool:
-        """Whether the profile is tidied and summed up in the background. A sample costs nothing until it is used."""
+        """Whether the profile is consolidated and summarised in the background. A sample's is not, to save cost."""
         return not is_sample(self.principal.uid)
 
     async def refresh(self) -> None:
-        """Catch up, and journal what follows from the new events: secrets, retractions and withdrawals from rooms.
+        """Catch up, and journal the new events' consequences: secrets, retractions and withdrawals from rooms.
 
         It never waits for an LLM: see `TwinJobs.keep_up`.
         """
@@ -217,7 +193,7 @@ class TwinMemory:
         await self._extract_or_queue(list(self.fold.state.unextracted))
 
     async def commit(self, events: Sequence[NewEvent], transaction: str) -> None:
-        """Append events, fold them, and take back from rooms whatever they restrict."""
+        """Append events, fold them, and withdraw from rooms the entries and posts that they restrict."""
         written = await self._dependencies.journal.append(events, transaction, fence=self.fence)
         await self._apply_written(written)
         await self.withdraw_restricted()
@@ -231,13 +207,9 @@ class TwinMemory:
         await self.catch_up()
 
     def _apply_events(self, events: Sequence[StoredEvent]) -> None:
-        """Fold events into the profile, and keep those that the projections lack in `unprojected`."""
+        """Fold events into the profile, and queue them for the projections."""
         self.fold.read(events)
-        self.unprojected += [stored for stored in events if stored.version > self._projected_to]
-
-    def _list_unprojected(self) -> list[str]:
-        """Return the journal IDs of the entries and choices that Mem0 and the graph have yet to get, oldest first."""
-        return [str(stored.id) for stored in select(self.unprojected, PreferenceStated, ChoiceMade)]
+        self.projections.enqueue(events)
 
     async def _record_secrets(self) -> None:
         """Append the secrets that entries have inherited through links."""
@@ -249,13 +221,13 @@ class TwinMemory:
             await self.catch_up()
 
     async def _retract_orphaned(self) -> None:
-        """Retract what was recorded from posts that have since been withdrawn."""
+        """Retract the entries that came from posts which have since been withdrawn."""
         if self.fold.state.orphaned_entries:
             written = await self.recorder.retract_orphaned(self.fence)
             await self._apply_written(written)
 
     async def withdraw_restricted(self) -> None:
-        """Take back from each room what the person has forgotten or restricted since the twin used it there."""
+        """Withdraw from each room the entries and posts that the person has since forgotten or restricted."""
         told = self.fold.state.told
         async with self._withdrawal_lock:
             version = self.fold.position
@@ -300,7 +272,7 @@ class TwinMemory:
         return [id for id, source in told.sources[project].items() if source.post and source.version > since]
 
     async def check_reading(self) -> ReadingStatus:
-        """Return what the twin is still reading, and all sources of unread text that no confirmation of limits covers.
+        """Return the running imports, and all sources of unread text that no confirmation of limits covers.
 
         Call it before using the profile, or an import that ends meanwhile is missed. It never waits for an LLM.
         """
@@ -339,7 +311,7 @@ class TwinMemory:
         return any(first_ids.get((limit.value.describe(), limit.scope), limit.id) in ids for limit in limits)
 
     async def read_messages(self, event_ids: Sequence[str]) -> list[str]:
-        """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError.
+        """Extract profile entries from these chat messages, posts and choices, once each. Raises LlmError.
 
         Returns:
             The IDs of those that are set aside, because the LLM fails on one of their sentences.
@@ -356,7 +328,7 @@ class TwinMemory:
             await self.catch_up()
 
     async def record_message(self, message: StoredEvent[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
-        """Record what a chat message states, and return what that changed in the profile.
+        """Extract profile entries from a chat message, and return the changes to the profile.
 
         A guest's message changes nothing, and never waits for the owner's extractions.
 
@@ -423,7 +395,7 @@ class TwinMemory:
             False if it failed to compare some of them. The next call tries those again.
 
         Raises:
-            LlmUnavailable: What was done stays, and the rest is still pending.
+            LlmUnavailable: The links made so far stay, and the other entries are still pending.
         """
         await self.catch_up()
         results: set[StepResult] = set()
@@ -437,7 +409,7 @@ class TwinMemory:
         """Take one step of `consolidate` if that is due.
 
         Args:
-            transaction: That of the upload which shows the cost.
+            transaction: The transaction ID of the upload to which the LLM's cost is attributed.
             more_to_come: An import has further text to read.
         """
         async with self._consolidation_lock:
@@ -479,14 +451,14 @@ class TwinMemory:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
 
         async with self._projection_lock:
-            await self._project_pending_events()
-            await self._project_links()
-            await self._update_profile_memories()
+            await self.projections.write_events(self.fence, self._save_snapshot_if_due)
+            await self.projections.write_links()
+            await self.projections.write_profile_memories()
             await self._save_snapshot_if_due()
 
         if self._has_upkeep and self.fold.state.value_summary.is_due(self.fold.profile):
             await self._dependencies.schedule_values(self.principal.uid)
-        return self._projected_to
+        return self.projections.projected_to
 
     def _list_waiting_messages(self) -> list[str]:
         """List the IDs of the unread messages, except chat messages that will be read when they are answered."""
@@ -498,128 +470,17 @@ class TwinMemory:
         if waiting := self._list_waiting_messages():
             await self._dependencies.queue_messages(self.principal.uid, waiting)
 
-    async def _project_pending_events(self) -> None:
-        """Write all unprojected events to Mem0 and the graph, in batches. The caller holds the projection lock."""
-        await self.load_backlog()
-        if not self.unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
-            await self._dependencies.leases.advance(self.fence, self._projected_to, self._projected_to)
-        if len(self.unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
-            await self._save_snapshot_if_due()
-
-        await self._index_history(self._projected_to)  # An upgrade or an erasure leaves work without a new event.
-        while events := self.unprojected[:_BATCH_SIZE]:
-            await self._index_history(events[-1].version)
-            await self._project(events)
-
-    async def _index_history(self, version: int) -> None:
-        """Index the words of all events, and embed the history up to a journal version. Raises SyncError."""
-        try:
-            await self._indexer.index_words(self.fold.position, self.fence)
-            await self._indexer.embed_history(version)
-        except RetrievalError as error:
-            raise SyncError(f"the index of {self._stream} cannot be written: {error}", retryable=True) from error
-
-    async def _project(self, events: list[StoredEvent]) -> None:
-        """Write events to both projections, then acknowledge them. This is idempotent."""
-        restored = await load_restored(events, self._dependencies.journal)
-        events = [*restored, *events]
-        retracted_ids = list_retracted_ids(events)
-
-        try:
-            memories = await write_projections(self.principal, self._dependencies, events)
-            if retracted_ids:
-                await self._dependencies.memory_store.forget(self.principal.uid, retracted_ids)
-                await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
-        except RetrievalError as error:
-            raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
-        self._vectors.mark_changed(memory.journal_id for memory in memories if memory.source == "preference")
-        self._vectors.mark_changed(retracted_ids)
-
-        reached = events[-1].version
-        await self._dependencies.leases.advance(self.fence, self._projected_to, reached)
-        self._projected_to = reached
-        del self.unprojected[: bisect_right(self.unprojected, reached, key=lambda stored: stored.version)]
-
-    async def _project_links(self) -> None:
-        """Tell the graph when entries ended, if any has changed. All events must have been projected.
-
-        What a link does depends on later events too, so it is read from the profile and not from its own event.
-        """
-        linked = _list_linked(self.fold.profile)
-        if linked == self._linked:
-            return
-
-        uid = self.principal.uid
-        source = twin(uid, self.principal.name)
-        ends = {entry.id: end for entry, end in linked}
-        self._linked = None
-        try:
-            await self._dependencies.graph.set_linked_ends(person_group(uid), source, ends)
-        except RetrievalError as error:
-            raise SyncError(f"the graph of {self._stream} cannot be written: {error}", retryable=True) from error
-        self._linked = linked
-
     async def restore_linked_ends(self) -> None:
-        """Write again when linked views ended, after the graph's facts were restored from their events."""
+        """Write the end times of linked entries to the graph again, after it was rebuilt from the journal."""
         async with self._projection_lock:
-            self._linked = None
-            if self._projected_to >= self.fold.position:  # Otherwise `observe` is still to come.
-                await self._project_links()
+            await self.projections.rewrite_links()
 
     async def repair_projections(self) -> bool:
         """Repair the projections from the journal, and return whether they now agree with it."""
         async with self._projection_lock:
-            await self._indexer.index_words(self.fold.position, self.fence)
-            is_consistent = await repair_projections(
-                self.principal.uid, self.principal.name, self._dependencies, self.fence, self._projected_to
-            )
-            await self._indexer.embed_history(self._projected_to)
-            await self._vectors.clear()
+            is_consistent = await self.projections.repair(self.fence)
         await self.restore_linked_ends()
         return is_consistent
-
-    async def _update_profile_memories(self) -> None:
-        """Bring the memories of the person's writing style and of their values up to date."""
-        uid = self.principal.uid
-        style = describe_style(self.fold.writing.measure(), self.principal.name)
-        if style:
-            await self._replace_memory(make_style_memory_id(uid), style)
-
-        if self.fold.state.value_summary.has_begun:
-            summary = describe_value_summary(self.fold.profile.value_summary)
-            await self._replace_memory(make_value_summary_id(uid), summary)
-
-    async def _replace_memory(self, journal_id: str, text: str) -> None:
-        """Replace a memory's text in Mem0 and in the index, unless it is unchanged. An empty text removes it."""
-        if journal_id not in self._profile_texts:  # The index is written last, so Mem0 has what it has.
-            for stored in await self._namespace.load_events([journal_id]):
-                self._profile_texts[journal_id] = stored.text
-        if text == self._profile_texts.get(journal_id):
-            return
-
-        uid = self.principal.uid
-        memories = [build_profile_memory(journal_id, text, self._dependencies.clock.now())] if text else []
-        try:
-            await self._dependencies.memory_store.forget(uid, [journal_id])
-            await self._dependencies.memory_store.write(uid, memories)
-        except RetrievalError as error:
-            raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
-
-        await self._dependencies.index.write(uid, [as_stored(uid, new) for new in memories], [journal_id])
-        self._profile_texts[journal_id] = text
-
-    async def load_backlog(self) -> None:
-        """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
-        async with self._backlog_lock:
-            skipped: list[StoredEvent] = []
-            after = self._projected_to
-            while after < self._skipped_to:
-                limit = min(_BATCH_SIZE, self._skipped_to - after)
-                skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
-                after += limit
-
-            self.unprojected[:0] = skipped
-            self._skipped_to = 0
 
     async def load_namespace(self) -> Namespace:
         """Return the person's memories, once the index has the words of all folded events.
@@ -628,7 +489,7 @@ class TwinMemory:
         Raises RetrievalError, or SyncError such as Fenced.
         """
         # Only an upgrade leaves the index behind Mem0. Until `observe` has filled it, the profile has to answer.
-        if not await self._indexer.has_reached(self._projected_to - _MAX_AWAITED_EVENTS):
+        if not await self._indexer.has_reached(self.projections.projected_to - _MAX_AWAITED_EVENTS):
             raise RetrievalError("The search index is being built.", retryable=True)
 
         version = self.fold.position
@@ -672,7 +533,7 @@ class TwinMemory:
         return sorted((busy for busy in listed if (busy.start, busy.end) not in taken), key=lambda busy: busy.start)
 
     async def list_adjusted_entries(self) -> list[ProfileEntry]:
-        """Return the current secrets and soft limits, so that code keeps their repetitions in an import the same."""
+        """Return the current secrets and soft limits, so that an import that repeats one keeps it secret or soft."""
         await self.catch_up()
         return [entry for entry in self.fold.profile.current if entry.is_secret or entry.value.is_soft_limit]
 

@@ -202,7 +202,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "actors.knowing.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "actors.knowing.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
             # The style of so few texts changes by chance, and each change would rewrite its memory.
-            "actors.knowing.twin_memory.describe_style": Mock(return_value="They write short sentences."),
+            "actors.knowing.projections.describe_style": Mock(return_value="They write short sentences."),
             "memory.encoders.embedding.LocalEmbedder._forward": staticmethod(_encode_tokens),
             "parley.system.concurrency.BATCH_SIZE": 1,
         }

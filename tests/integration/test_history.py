@@ -101,7 +101,7 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     uid = await harness.person("late")
     journal = harness.adapters.journal
     await harness.upload(uid, CHAT, make_export("Late", 210))
-    monkeypatch.setattr("actors.knowing.twin_memory._BATCH_SIZE", 205)
+    monkeypatch.setattr("actors.knowing.projections._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
         patch.setattr(harness.adapters.index, "set_vectors", fail)
         await (await harness.activate(uid)).memory.observe([])  # leaves a snapshot that is ahead of the projections
