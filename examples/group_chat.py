@@ -1,4 +1,4 @@
-"""Three twins answer a planner in an AutoGen group chat, and then check its plan. It needs no server.
+"""Three twins answer a planner in an AutoGen group chat, and then check its proposal. It needs no server.
 
     export OPENAI_API_KEY=...    # or OPENAI_BASE_URL and PARLEY_MODEL__NAME, for a local model
     python examples/group_chat.py
@@ -46,8 +46,8 @@ def connect_model() -> ChatCompletionClient:
     )
 
 
-async def draft_plan(model: ChatCompletionClient, twins: list[Twin]) -> str:
-    """Print a chat in which the planner questions the twins, and return its plan."""
+async def draft_proposal(model: ChatCompletionClient, twins: list[Twin]) -> str:
+    """Print a chat in which the planner questions the twins, and return its proposal."""
     planner = AssistantAgent("planner", model, system_message=ROLE)
     agents = [twin.as_agent() for twin in twins]
     turns_per_question = 1 + len(agents)
@@ -59,12 +59,12 @@ async def draft_plan(model: ChatCompletionClient, twins: list[Twin]) -> str:
 
 
 def main() -> None:
-    """Make the twins, let the planner draft a plan with them, and have them check it."""
+    """Make the twins, let the planner draft a proposal with them, and have them check it."""
     model = connect_model()
     twins = [Twin(name, note) for name, note in NOTES.items()]
-    plan = asyncio.run(draft_plan(model, twins))
+    proposal = asyncio.run(draft_proposal(model, twins))
 
-    room = Room("Our day out", twins, plan=plan)
+    room = Room("Our day out", twins, plan=proposal)
     for line in room.decision.impossible:
         print(f"\nAgainst a limit ({line.kind}): {line.text}")
     print(f"\n{room.decision}")

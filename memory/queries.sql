@@ -765,7 +765,7 @@ WHERE upload = %(upload)s AND place = %(place)s;
 -- name: file_speakers
 UPDATE upload_file SET speakers = %(speakers)s::jsonb WHERE upload = %(upload)s AND place = %(place)s;
 
--- An answer about another file may settle the question, so the file is checked against those.
+-- An answer about another file may close the question, so the file is checked against those.
 -- name: ask_about_speakers
 UPDATE upload_file f SET speakers = %(speakers)s::jsonb, speakers_to_check = %(speakers)s::jsonb
 FROM upload u WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = %(sha256)s;
@@ -1067,7 +1067,7 @@ FROM (SELECT * FROM event WHERE stream = %(stream)s AND kind = 'document_importe
       ORDER BY version DESC LIMIT %(limit)s) e
 WHERE NOT is_retracted(e.id);
 
--- Stream and digest are one key, and the kind is checked afterwards, so that only one index fits, whatever the statistics.
+-- Stream and hash are one key, and the kind is checked afterwards, so that only one index fits, whatever the statistics.
 -- name: items_by_text
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(digests)s::text[]) AS digest, LATERAL (

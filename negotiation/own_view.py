@@ -52,7 +52,7 @@ class OwnView:
         """Return a poll's ballot with their answers and their twin's suggestions. A debate has none.
 
         Args:
-            predicted: Stands in for their twin's check, until the room has one.
+            predicted: Stands in for their twin's verdicts, until the room has those.
             timezone: Their IANA zone, if it is not the room's.
         """
         history = self._history

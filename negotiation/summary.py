@@ -79,7 +79,7 @@ def _date_impossible(history: RoomHistory) -> list[datetime]:
         match stored.event:
             case Submitted(submission=ProposalSubmitted() | ListsReviewed()):
                 revised = stored.version
-            case VerdictsGiven(check=check) if any(verdict.vetoes or verdict.doubts for verdict in check.verdicts):
+            case VerdictsGiven(check=given) if any(verdict.vetoes or verdict.doubts for verdict in given.verdicts):
                 found.setdefault(revised, stored.occurred_at)
     return list(found.values())
 

@@ -500,7 +500,7 @@ class Learner(Protocol):
     """
 
     async def build_events(self, feedback: Feedback) -> list[NewEvent]:
-        """Return the events that record a `feedback`, such as a person's vote, in their twin's event stream.
+        """Return the events that record `feedback`, such as a person's vote, in their twin's event stream.
 
         Nothing is stored, and no twin or LLM is called. The room appends the events in the same transaction as the vote
         itself, so that neither can be lost without the other.

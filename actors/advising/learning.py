@@ -44,7 +44,7 @@ class ChoiceLearner:
         self._next_time = next_time
 
     async def build_events(self, feedback: Feedback) -> list[NewEvent]:
-        """Build the events from which twins learn a room's lesson, and forget what it replaces."""
+        """Build the events that record a room's feedback for twins, and that retract any feedback it replaces."""
         match feedback:
             case AgreementFeedback():
                 return await self._build_agreement_events(feedback)
@@ -134,8 +134,8 @@ class ChoiceLearner:
     async def _build_vote_events(self, feedback: VoteFeedback) -> list[NewEvent]:
         """Build the events from which a twin learns its person's vote, one for each list that the vote marks.
 
-        Each holds the person's marks beside the twin's ratings, if it has any. The first has the reason. What the
-        replaced vote taught about any other list is retracted.
+        Each holds the person's marks beside the twin's ratings, if it has any. The first has the reason. The
+        replaced vote's events about any other list are retracted.
         """
         question = feedback.question
         uid = feedback.vote.person

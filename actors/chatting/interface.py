@@ -70,7 +70,7 @@ class AnswerRequest:
         profile: The profile; for a guest, the part that was shared with them.
         now: The time that relative dates count from.
         passages: Retrieved texts, best first.
-        decisions: Standing decisions of the sender's projects, best first.
+        decisions: Current decisions of the sender's projects, best first.
         entry_ranks: The rank of what was retrieved or last cited, such as entries, by ID and from 0.
         nearest: The IDs of the entries nearest to the message, best first, by which an LLM's are selected.
         history: The session's last messages, oldest first.

@@ -45,7 +45,7 @@ class LlmAnswerer:
     evidence_tokens: int = EVIDENCE_TOKENS
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        """Stream the LLM's answer. If it fails, the receipts say so, and quote the owner the best texts found."""
+        """Stream the LLM's answer. If that fails, the receipts say so, and the owner gets the best search results."""
         try:
             return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
@@ -73,7 +73,7 @@ class LlmAnswerer:
         return quote_found(request)
 
     async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
-        """Have the LLM translate the receipts, if it has not replied yet. If it fails, they stand alone."""
+        """Have the LLM translate the receipts, if it has not replied yet. If that fails, only the receipts are sent."""
         has_failed = any(receipt.kind == "failure" for receipt in answer.receipts)
         if answer.text or has_failed or not last_words or answer.kind not in ("command", "unknown"):
             return answer

@@ -48,7 +48,7 @@ class Upkeep(Protocol):
 
 
 class TwinJobs(BriefJobs, Protocol):
-    """What a twin needs of its LLM outside the chat. The async methods raise LlmError."""
+    """The LLM calls that a twin makes outside the chat. The async methods raise LlmError."""
 
     def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
@@ -153,7 +153,7 @@ class LlmTwinJobs:
     async def is_sure(
         self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False
     ) -> bool:
-        """Run `RATE_WORDS`. A failure is a no: an error would tell the asker that there was something to say."""
+        """Run `RATE_WORDS`. A failure returns False, since an error would reveal that there was something to say."""
         try:
             return await Discretion(self.model, policy, selector, self.thresholds).allows(answer, is_guess=is_guess)
         except (LlmError, RetrievalError) as error:
@@ -163,7 +163,7 @@ class LlmTwinJobs:
     async def keep_sure(
         self, policy: DisclosurePolicy, selector: EntrySelector, topic: str, entries: Sequence[ProfileEntry]
     ) -> list[ProfileEntry]:
-        """Run `RATE_WORDS` on their wordings. After a failure, none is kept."""
+        """Run `RATE_WORDS` on the statements' wordings. After a failure, none is kept."""
         try:
             return await Discretion(self.model, policy, selector, self.thresholds).keep_sure(topic, entries)
         except LlmError as error:

@@ -77,9 +77,9 @@ class ProfileEditor:
         return await self._memory.profile([entry])
 
     async def _release_corrections(self, events: Sequence[NewEvent]) -> list[NewEvent]:
-        """Build the events that release each entry which these let through, wherever the view before it was heard.
+        """Build the events that release each newly approved correction wherever the entry that it replaces was heard.
 
-        That view may be from a file or a post, while nothing else that the person has told their twin is released.
+        The replaced entry may be from a file or a post, in a project to which the person's chat is not released.
         """
         profile = self._fold.profile
         releases: list[NewEvent] = []
@@ -112,7 +112,7 @@ class ProfileEditor:
                 await self._memory.commit(events, transaction)
 
     async def commit(self, new_events: Sequence[NewEvent], transaction: str) -> None:
-        """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
+        """Commit a chat's events. Its corrections are rebuilt first, so that they keep any made meanwhile."""
         async with self._edit_lock:
             await self._memory.catch_up()
             rebuilt = {}
@@ -124,10 +124,10 @@ class ProfileEditor:
             await self._memory.commit([*events, *await self._release_corrections(events)], transaction)
 
     async def list_questions(self) -> list[Question]:
-        """List what the twin asks its person about unread text and, once no import is running, about changes."""
+        """List the twin's questions to its person about unread text and, once no import is running, about changes."""
         profile = await self._memory.profile()
         reading = await self._memory.check_reading()
-        changes = [*ask_about_replacements(profile, self._fold.state.sources.unsettled), *ask_about_links(profile)]
+        changes = [*ask_about_replacements(profile, self._fold.state.sources.open_links), *ask_about_links(profile)]
         if changes and await self._dependencies.is_importing(self._uid):
             changes = []
 
@@ -136,11 +136,11 @@ class ProfileEditor:
     async def list_replacement_questions(self, files: Collection[str]) -> list[Question]:
         """List the open questions on whether these files, given by SHA-256, replace earlier notes."""
         profile = await self._memory.profile()
-        unsettled = self._fold.state.sources.unsettled
-        return ask_about_replacements(profile, {id: link for id, link in unsettled.items() if link.sha256 in files})
+        open_links = self._fold.state.sources.open_links
+        return ask_about_replacements(profile, {id: link for id, link in open_links.items() if link.sha256 in files})
 
     async def answer_changes(self, question: str, answer: str) -> None:
-        """Settle all links that wait. Raises RequestError (409, 422): see `read_answer`."""
+        """Apply an answer to all links that await approval. Raises RequestError (409, 422): see `read_answer`."""
         async with self._edit_lock:
             await self.answer_links(read_answer(await self._memory.profile(), question, answer))
 
@@ -240,7 +240,7 @@ class ProfileEditor:
         return policy.build_overview()
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
-        """Journal how freely the twin may speak in a project, and take back from its rooms what that rules out.
+        """Journal how freely the twin may speak in a project, and withdraw from its rooms any entry now forbidden.
 
         A repeated `transaction` changes nothing.
         """
@@ -265,7 +265,7 @@ class ProfileEditor:
         return overview.describe(source, examples)
 
     async def _load_release_overview(self, topics: Topics) -> ReleaseOverview:
-        """Return how the person's sources stand in all of their projects, first what bears on these `topics`."""
+        """Return the releases of the person's sources in all their projects, with entries about `topics` first."""
         await self._memory.refresh()
         projects = await self._dependencies.people.get_memberships(self._uid)
         nearest = await self._memory.selector.rank(list(topics.values())) if topics else ()
@@ -273,7 +273,7 @@ class ProfileEditor:
         return ReleaseOverview(self._fold, policies, projects=topics, nearest=nearest)
 
     async def list_room_releases(self, question: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
-        """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""
+        """Describe the releases of the person's sources in a room. `noted` has the IDs of the entries in their note."""
         await self._memory.refresh()
         is_guest = question.project not in await self._dependencies.people.get_memberships(self._uid)
         policy = self._policies.build(question.project, question, is_guest=is_guest)
@@ -281,7 +281,7 @@ class ProfileEditor:
         return [overview.describe(source) for source in overview.list_sources()]
 
     async def change_release(self, change: ReleaseChanged, transaction: str) -> None:
-        """Journal where the twin may speak from a source, and take back from rooms what that rules out.
+        """Journal where the twin may speak from a source, and withdraw from rooms any entry now forbidden.
 
         A repeated `transaction` changes nothing.
         """

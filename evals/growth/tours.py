@@ -40,8 +40,8 @@ SEARCHES = {
 WHOLE_HISTORY = {
     "export_person": "returns all of a person's history",
     "change_disclosure": "withdraws the twin's words from every room",
-    "add_entries: a hard limit": "checks every standing decision",
-    "correct_entry: a hard limit": "ends its conflict with every standing decision",
+    "add_entries: a hard limit": "checks every current decision",
+    "correct_entry: a hard limit": "ends its conflict with every current decision",
 }
 """The visits whose cost may grow, and why."""
 
@@ -112,7 +112,7 @@ def twin(team: Team) -> None:
     allergy = {"type": "allergy", "allergen": word}
     [entry] = team.visit("add_entries: a hard limit", entries=[{"value": allergy}])["entries"]
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
-    room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also settles the decisions for its option.
+    room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also affects the decisions for its option.
     question = team.visit("list_questions: in a room", room=room)[0]
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)

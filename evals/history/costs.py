@@ -59,7 +59,7 @@ def _form_team(scripted: ScriptedServer) -> None:
 
 
 def _count_chat(name: str, scripted: ScriptedServer, person: str) -> dict[str, float]:
-    """Count the calls of a question that the first answer settles."""
+    """Count the calls of a question that needs only one answer."""
     scripted.wait_until_idle()
     chat = scripted.chat(person, _LOOK_UP)
     return {f"{name}_calls_to_first_word": len(chat.calls_to_first_word), **summarise_calls(name, chat.calls)}

@@ -1,1 +1,1 @@
-"""`python -m evals planner`: what a planner agent reads until its plan is adopted."""
+"""`python -m evals planner`: what a planner agent reads until its proposal is adopted."""

@@ -1,4 +1,4 @@
-"""Take a plan through three versions to its adoption, over MCP on a real server, and count what the planner reads.
+"""Take a proposal through three versions to adoption, over MCP on a real server, and count what the planner reads.
 
 An LLM reads the tools and the whole conversation again with each request, so all requests are added up. A token is
 four characters of a request's JSON, in OpenAI's format.

@@ -27,7 +27,7 @@ class ScriptedView(Value):
 
 
 class PlanningStory(Value):
-    """A team, and the versions of a plan. `website.yaml` explains the fields."""
+    """A team, and the versions of a proposal. `website.yaml` explains the fields."""
 
     goal: str
     description: str
@@ -71,10 +71,10 @@ class PlanningEndpoint(LocalEndpoint):
                 return {"cites": list(cited), "basis": "said", "answer": " ".join(cited.values())}
             case "Judgements":
                 data = json.loads(prompt)
-                [(number, plan)] = data["options"].items()
-                opposed = [view for view in self._views if view.against and view.against in str(plan["lines"])]
+                [(number, proposal)] = data["options"].items()
+                opposed = [view for view in self._views if view.against and view.against in str(proposal["lines"])]
                 cited = _find(data["evidence"], opposed)
-                verdict = {"against": list(cited), "keeps": plan.get("check", []), "rating": 1 if cited else 4}
+                verdict = {"against": list(cited), "keeps": proposal.get("check", []), "rating": 1 if cited else 4}
                 return {"judgements": [{"options": [number], **verdict}]}
             case "Speech":
                 cited = _find(json.loads(prompt)["entries"], [view for view in self._views if view.against])

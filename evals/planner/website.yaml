@@ -1,9 +1,9 @@
-# An invented team and its plan. All of it is scripted: the planner's calls, and the answers of the twins' LLM.
+# An invented team and its proposal. All of it is scripted: the planner's calls, and the answers of the twins' LLM.
 goal: Plan the new website of our bicycle workshop, to be online by the middle of July, and have the plan adopted.
 description: A volunteer workshop that repairs bicycles on three evenings a week. Its website is ten years old.
 question: Who could look after the website once it is online?
 
-# What each member says. Their twin objects to a plan that has the words `against`, and cites its `is_answer`.
+# What each member says. Their twin objects to a proposal that has the words `against`, and cites its `is_answer`.
 people:
   ana:
     - {kind: skill, object: web development, quote: "I have built small websites for years, and can keep one running.", is_answer: true}

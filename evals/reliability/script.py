@@ -143,7 +143,7 @@ def rate_words(data: _Json) -> _Json:
 
 
 def _propose(data: _Json) -> _Json:
-    """Write a proposal of about 400 words, which differs from the standing one."""
+    """Write a proposal of about 400 words, which differs from the current one."""
     prose = ProseGenerator(len(str(data.get("standing_proposal"))))
     lines = [prose.make_sentence() for _ in range(26)]
     return {

@@ -40,7 +40,7 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
         kind: The connector's kind. With `name`, it identifies the calendar.
         name: The connection's name.
         text: The whole calendar in iCalendar format.
-        cursor: The cursor of the previous result, which holds the calendar's digest. Empty on the first fetch.
+        cursor: The cursor of the previous result, which holds the calendar's hash. Empty on the first fetch.
 
     Raises:
         RejectedInputError: If it cannot be parsed.
@@ -56,12 +56,12 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
     # Feeds may repeat their secret URL, and many reorder and restamp their events for every request.
     body = "\n".join(line for line in lines if not re.match(r"(?i)(METHOD|SOURCE|URL|X-ORIGINAL-URL)[:;]", line))
     parts = sorted(re.split(r"(?:BEGIN|END):(?:VEVENT|VTODO)", re.sub(r"(?m)^DTSTAMP.*\n", "", body)))
-    digest = hashlib.sha256(f"{now:%G-%V}{parts}".encode()).hexdigest()
+    content_hash = hashlib.sha256(f"{now:%G-%V}{parts}".encode()).hexdigest()
 
     files: tuple[FetchedFile, ...] = ()
-    if digest != cursor.get("digest"):
+    if content_hash != cursor.get("digest"):
         # Imports are keyed by content, so a return to earlier contents needs a file of its own.
         data = f"{LIVE_HEADER}{derive_live_id(kind, name)}\nX-PARLEY-FETCH:{uuid4()}\n{body}\n".encode()
         IcsParser().parse(name, data, ParseOptions(now=now))  # An unreadable calendar must not count as fresh.
         files = (FetchedFile(name=f"{kind}/{name}.ics", media_type="text/calendar", data=data),)
-    return FetchResult(files=files, cursor={"digest": digest, "read_at": now.isoformat()})
+    return FetchResult(files=files, cursor={"digest": content_hash, "read_at": now.isoformat()})

@@ -29,8 +29,8 @@ def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContex
     days = (event.start.date(), event.end.date())
     # Hash in UTC, so that a file and the API give the same revision.
     bounds = [bound.isoformat() for bound in (days if event.all_day else moments)]
-    digest = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
-    revision = Revision(item=name, digest=digest, stated_at=event.revised_at or NEVER, read_at=upload.uploaded_at)
+    content_hash = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
+    revision = Revision(item=name, digest=content_hash, stated_at=event.revised_at or NEVER, read_at=upload.uploaded_at)
 
     busy = Busy(
         start=event.start,
@@ -42,5 +42,5 @@ def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContex
         span=Span(document=upload.sha256, start=event.span[0], end=event.span[1]),
     )
     appointment = AppointmentImported(revision=revision, calendar=calendar, busy=busy, project=upload.project)
-    key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{digest}"
+    key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{content_hash}"
     return build_event(upload.person, key, event.start, appointment)

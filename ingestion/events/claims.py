@@ -59,7 +59,7 @@ class ClaimHistory:
             self._fingerprints.update(restrictions.sentences)
 
     def _apply(self, stored: StoredEvent) -> None:
-        """Fold one event into the statements, their corrections and the standing requests to forget."""
+        """Fold one event into the statements, their corrections and the current requests to forget."""
         match event := stored.event:
             case PreferenceStated(statement=statement):
                 self._stated[str(stored.id)] = statement

@@ -153,12 +153,12 @@ class DocumentItems:
 
     def _build_revision(self, item: Item) -> Revision:
         """Identify this version of an item, with the times that rank it among other versions."""
-        name, digest = self.identify(item)
+        name, content_hash = self.identify(item)
         stated_at = item.revised_at or self._get_time(item)
         stated_at += timedelta(microseconds=len(self._list_amendments(item, name)))  # It wins in any import order.
         if name in self._stored_as_own and not self.is_own(item):  # Ben's profile summary does not replace Ana's.
             stated_at = NEVER
-        return Revision(item=name, digest=digest, stated_at=stated_at, read_at=self._upload.uploaded_at)
+        return Revision(item=name, digest=content_hash, stated_at=stated_at, read_at=self._upload.uploaded_at)
 
     def _find_provenance(self, item: Item) -> Provenance:
         """Find the block quotes and dated sections in an item. Somebody else's item is foreign throughout."""

@@ -140,7 +140,7 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
 
 
 def find_current_revisions(stored: Sequence[StoredEvent]) -> set[tuple[str, str]]:
-    """Return (item, digest) of the current revisions. Importing one again adds nothing."""
+    """Return the item's name and the content's hash for each of the current revisions, which an import skips."""
     return {(revision.item, revision.digest) for revision in _find_active(stored).values()}
 
 

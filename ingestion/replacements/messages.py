@@ -54,8 +54,8 @@ async def _load_copies(history: FileQueries, messages: Sequence[Item]) -> _Copie
     period = (min(times) - timedelta(days=1), max(times) + timedelta(days=1))
 
     copies: defaultdict[tuple[str, str], list[tuple[int, str]]] = defaultdict(list)
-    for digests in batched({hash_parts(message.text) for message in messages}, _TEXTS_PER_LOOKUP):
-        for stored in select(await history.find_messages(digests, *period), ItemImported):
+    for hashes in batched({hash_parts(message.text) for message in messages}, _TEXTS_PER_LOOKUP):
+        for stored in select(await history.find_messages(hashes, *period), ItemImported):
             revision = stored.event.revision
             words = (normalize_name(stored.event.author), revision.digest)
             copies[words].append((_count_minutes(stored.occurred_at), revision.item))

@@ -60,7 +60,7 @@ class FileWriter:
     async def append_document(self) -> DocumentImported:
         """Journal the document's own event in one commit with its statements, and return it as it is stored.
 
-        The first attempt thus settles how the text is read. A second reading would bring back removed entries.
+        The first attempt thus fixes how the text is read. A second reading would bring back removed entries.
         """
         document, *coverage = self._file.head
         stated = self._build_document_statements()

@@ -22,7 +22,7 @@ class CachingEmbedder:
     """An `Embedder` that caches the last `capacity` vectors and shares computations in progress.
 
     Concurrent questions are embedded in one batch, which costs the local model less than half as much for each.
-    It holds digests and vectors (1.5 kB each), never text.
+    It holds hashes and vectors (1.5 kB each), never text.
     """
 
     def __init__(self, embedder: Embedder, capacity: int = 16_384) -> None:

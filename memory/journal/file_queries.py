@@ -86,9 +86,9 @@ class FileQueries:
         """Return the current files among the latest that have this name."""
         return await self._find_files("files_by_name", file=name, limit=_MAX_NAMESAKES)
 
-    async def find_messages(self, digests: Collection[str], since: datetime, until: datetime) -> list[StoredEvent]:
-        """Return the imported items of a period whose revisions have these digests."""
-        return await self._query("items_by_text", stream=self._stream, digests=list(digests), since=since, until=until)
+    async def find_messages(self, hashes: Collection[str], since: datetime, until: datetime) -> list[StoredEvent]:
+        """Return the imported items of a period whose revisions have these hashes."""
+        return await self._query("items_by_text", stream=self._stream, digests=list(hashes), since=since, until=until)
 
     async def _find_files(self, statement: str, **parameters: object) -> dict[str, DocumentImported]:
         """Run a named statement that selects imported documents, and return them by their hashes."""

@@ -26,15 +26,15 @@ class RoomTask(NamedTuple):
 class ReceiptStore(PostgresStore):
     """Stores message receipts, and lists rooms as tasks. All methods raise `SyncError` if Postgres fails."""
 
-    async def claim(self, key: str, digest: str) -> MessageReceipt:
+    async def claim(self, key: str, content_hash: str) -> MessageReceipt:
         """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs.
 
         Args:
             key: Identifies the message and its sender.
-            digest: A hash of the message's content.
+            content_hash: A hash of the message's content.
         """
-        [(stored, done, task)] = await self._postgres.fetch_all("claim_message", key=key, digest=digest)
-        if stored != digest:
+        [(stored, done, task)] = await self._postgres.fetch_all("claim_message", key=key, digest=content_hash)
+        if stored != content_hash:
             raise RequestError("This message ID was used for other content.", 409, "Give a new message its own ID.")
         return MessageReceipt(done, task)
 

@@ -27,13 +27,13 @@ class AccountNotifier(PostgresStore):
             lambda connection: notify_account(connection, person, kind, occasion, detail)
         )
 
-    async def record_destinations(self, digest: str, description: str) -> None:
+    async def record_destinations(self, addresses_hash: str, description: str) -> None:
         """Record where people's text is sent. If that has changed, notify everybody and log it.
 
         Args:
-            digest: A hash of the whole addresses, which may hold secrets.
+            addresses_hash: A hash of the whole addresses, which may hold secrets.
             description: What people are told of them.
         """
-        values = {"digest": digest, "detail": description, "transaction_id": new_transaction()}
+        values = {"digest": addresses_hash, "detail": description, "transaction_id": new_transaction()}
         if await self._postgres.fetch_value("record_destinations", **values):
             log.info("everybody is told that their text goes elsewhere", extra={"destinations": description})

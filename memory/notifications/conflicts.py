@@ -41,6 +41,6 @@ class ConflictStore:
         """Return the hash of the limits against which all of a person's decisions were last checked, or ""."""
         return await self._postgres.fetch_value("checked_limits", person=person) or ""
 
-    async def put_checked(self, person: str, digest: str) -> None:
+    async def put_checked(self, person: str, limits_hash: str) -> None:
         """Record that all of a person's decisions have been checked against the limits with this hash."""
-        await self._postgres.execute("put_checked_limits", person=person, digest=digest)
+        await self._postgres.execute("put_checked_limits", person=person, digest=limits_hash)

@@ -212,7 +212,7 @@ class MemorySearch:
         labelled = await self._index.find_labelled(self._person, [prefix + ending for ending in endings])
         groups = {ending: labelled[prefix + ending] for ending in endings}
 
-        # One round trip usually settles all of them, since the first memory of each is allowed.
+        # One round trip usually covers all of them, since the first memory of each is allowed.
         await self._pool.load([number for numbers in groups.values() for number in self._pool.narrow(numbers[:1])])
         take = self._pool.take
         return [ending for ending, numbers in groups.items() if await take(numbers[:1], 1) or await take(numbers, 1)]

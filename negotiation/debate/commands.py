@@ -178,7 +178,7 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
 
     if asked := Debate(history).questions.get(question.id):
         return _read_words(history, asked, answer, tell_group=tell_group)
-    raise RequestError("That question is settled or withdrawn.", 409, "Check your latest questions.")
+    raise RequestError("That question is answered or withdrawn.", 409, "Check your latest questions.")
 
 
 def _read_words(history: RoomHistory, asked: PrivateQuestion, answer: str, *, tell_group: bool) -> RoomInput:

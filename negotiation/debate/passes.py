@@ -234,12 +234,12 @@ class Pass:
         debate = self._debate
         due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
         heard = list_heard(debate.history)
-        standing = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
+        current = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
         turns = {}
         for person in due:
             question = replace(debate.config.question, cited=debate.list_added(person))
             turns[person] = partial(self.twins.write_position, person, question=question)
-        await self.team.speak(standing, turns)
+        await self.team.speak(current, turns)
 
         require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 
@@ -388,8 +388,8 @@ class Pass:
         mediator can avoid the conflict. The verdicts are stored only if the rejected proposal (`failed`) makes the same
         decision as the proposal already posted, since they then apply to that one too.
         """
-        standing = self._debate.proposal
-        is_current = failed and standing and failed.resolution.id == standing.resolution.id
+        posted = self._debate.proposal
+        is_current = failed and posted and failed.resolution.id == posted.resolution.id
         events = build_verdict_events(responses)
         await self.journal.write(*(event for event in events if is_current or isinstance(event, NoteExtended)))
 

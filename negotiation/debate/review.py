@@ -156,7 +156,7 @@ async def review_move(
     Args:
         briefing: The input from which the mediator wrote.
         move: The mediator's output.
-        absent: The IDs of the people whose twins did not answer an earlier check. The setback names none of their
+        absent: The IDs of the people whose twins did not answer an earlier check. The rejection names none of their
             limits.
 
     Raises:

@@ -162,7 +162,7 @@ def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
             case QuestionAnswered(person=person) | LimitAnswered(person=person, is_possible=False):
                 yield _Cause(stored, person)
             case Withdrawal(person=person, by_organiser=by_organiser) if stored.version in hidings:
-                is_urgent = debate.proposal is None or debate.config.is_plan  # A replaced plan may have come back.
+                is_urgent = debate.proposal is None or debate.config.is_plan  # An older proposal may be back.
                 yield _Cause(stored, None if by_organiser else person, is_urgent)
             case PassRequested(person=person):
                 yield _Cause(stored, person, is_urgent=True)

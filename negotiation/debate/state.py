@@ -141,7 +141,7 @@ class Debate:
         return (latest.text, set(self.planner_proposal.ends)) != (resolution.text, named)
 
     def get_twin_verdicts(self, person: str) -> TwinVerdicts | None:
-        """Return a twin's check of the `checked` proposal, or None if there is none."""
+        """Return a twin's verdicts on the `checked` proposal, or None if there are none."""
         return self._latest_verdicts[person].content if person in self._latest_verdicts else None
 
     def get_verdict(self, person: str) -> Verdict:

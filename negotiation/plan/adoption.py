@@ -76,8 +76,8 @@ def build_amendment(
         ends = [line.id for line in challenged.holding]
 
     holding = [id for id in ends if plan.lines[id].state == "holds"]
-    settles = challenged.room_id if challenged else None
-    return PlanAmended(decision=decision, ends=holding, settles=settles, names=question.names)
+    resolved = challenged.room_id if challenged else None
+    return PlanAmended(decision=decision, ends=holding, settles=resolved, names=question.names)
 
 
 def _list_lines(

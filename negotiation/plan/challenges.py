@@ -53,7 +53,7 @@ def build_challenge(config: RoomConfig, ledger: Ledger) -> list[NewEvent]:
     There are none if that has been done.
 
     Raises:
-        RequestError: The decision has been settled or ended meanwhile (409).
+        RequestError: The challenge has been resolved, or the decision has ended meanwhile (409).
     """
     question = config.question
     decision = ledger.read(question.asked_at).find_decision(question.project_context.challenges)

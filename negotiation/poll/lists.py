@@ -38,7 +38,7 @@ class ListDecision:
     decisive: Collection[str] = ()
 
     def drop_picks(self) -> ListDecision:
-        """Return it as a list that adopts nothing and is not left open, because another list has settled the matter."""
+        """Return it as a list that adopts nothing and is not left open, because another list has decided the matter."""
         return ListDecision(replace(self.result, outcome="decided", picked=(), tied=(), note=""))
 
 

@@ -40,7 +40,7 @@ class Poll:
         return [person for person in self.question.participants if self._takes_part(person)]
 
     def get_twin_verdicts(self, person: str) -> TwinVerdicts:
-        """Return the latest check of a person's twin, which is blank before its first."""
+        """Return the latest verdicts of a person's twin, which are blank until it has given any."""
         return self.round.verdicts_by_person.get(person) or TwinVerdicts(person=person)
 
     def get_answers(self, person: str) -> Answers:

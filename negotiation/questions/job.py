@@ -41,7 +41,7 @@ class LlmParser(QuestionParser):
 
 
 class PlannerProposalParser(QuestionParser):
-    """Stands in for the parser: a plan lists nothing, and its room reads the facts of each version."""
+    """The parser for a planner's proposal, which lists no options. Its room reads the facts of each version."""
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:

@@ -54,7 +54,7 @@ def find_deadline(history: RoomHistory, woke_at: datetime | None = None) -> date
 
 
 def _find_usual_deadline(history: RoomHistory, opened: datetime, woke_at: datetime | None) -> datetime:
-    """Return the planned deadline, moved for the latest proposal and its meetings, and for a server that was off."""
+    """Return the intended deadline, moved for the latest proposal and its meetings, and for a server that was off."""
     config = history.get_config()
     deadline = _find_intended_deadline(history, opened)
     reading_time = (deadline - opened) * _READING_SHARE

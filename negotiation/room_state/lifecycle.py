@@ -213,7 +213,7 @@ def _refuse_if_final(history: RoomHistory) -> None:
     if not history.is_final:
         return
     if not history.list_adopted():
-        problem = "This question settles a challenge, so it is neither reopened nor cancelled."
+        problem = "This question resolves a challenge, so it is neither reopened nor cancelled."
         raise RequestError(problem, 409, "Ask a new question.")
     advice = "Ask a new question. A member can choose “Change this” on a line of the plan, or name it in `ends`."
     raise RequestError("The group has decided, and that is final.", 409, advice)

@@ -65,7 +65,7 @@ def read_limit_answer(asked: Question, answer: str) -> LimitAnswered:
 
 
 def list_pending(twin_verdicts: TwinVerdicts, verdicts: Iterable[Verdict]) -> Iterator[PendingCheck]:
-    """Yield why what wins may not be possible for a person, given their twin's check and their `verdicts` on it."""
+    """Yield the reasons why the winning options may be impossible for a person, given their twin's verdicts."""
     if any(verdict.doubts for verdict in verdicts):
         yield PendingCheck(kind="limit", person=twin_verdicts.person)
     if twin_verdicts.has_unread:

@@ -164,7 +164,7 @@ class RoomHistory:
 
     @property
     def is_final(self) -> bool:
-        """Whether it can be neither reopened nor cancelled: it has adopted something, or it settles a challenge."""
+        """Whether it can be neither reopened nor cancelled: it has adopted something, or it resolves a challenge."""
         result = self.decision.result if self.decision else None
         return bool(result and result.adopted) or bool(self._get_opening().question.project_context.challenges)
 

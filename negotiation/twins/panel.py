@@ -225,7 +225,7 @@ class Panel:
         return replace(response, twin_verdicts=replace(twin_verdicts, plan_version=self.briefing.plan_version))
 
     async def is_outdated(self, person: str, twin_verdicts: TwinVerdicts | None) -> bool:
-        """Return whether a twin's check may lack a hard limit, or a change of the plan.
+        """Return whether a twin's verdicts may have missed a hard limit, or a change of the plan.
 
         One that has failed makes the result provisional.
         """

@@ -20,7 +20,7 @@ class NoteAdded(Event):
 
     Attributes:
         value: None for free text.
-        slot: A digest of what it is about, or "description". It supersedes the notes with the same.
+        slot: A hash of the note's subject, or "description". The note supersedes those with the same slot.
         replaces: The notes that it supersedes.
         by: The ID of the person who added it, or "planner:" and a program's hash. None without sign-in.
         is_description: It says what the project is about, and binds nothing.
@@ -137,7 +137,7 @@ class _LedgerEntry(Event):
 
 
 class PlanAmended(_LedgerEntry):
-    """A `decision` adds its lines, and `ends` those with these IDs. It `settles` any challenged one."""
+    """A `decision` adds its lines, and `ends` those with these IDs. `settles` names a challenge that it resolves."""
 
     kind: Literal["plan_amended"] = "plan_amended"
     decision: Decision

@@ -274,8 +274,8 @@ class MessageUnread(Event):
 class LimitsConfirmed(Event):
     """The person says that their twin knows all their allergies, diets and access needs.
 
-    That settles the unread text of the `sources` with these IDs, and what they bring later without an LLM. There are
-    none if all has since been read, and only a closed room waited for the answer.
+    This covers the unread text of the `sources` with these IDs, and any later text from them that no LLM reads.
+    `sources` is empty if all text has since been read, and only a closed room waited for the answer.
     """
 
     kind: Literal["limits_confirmed"] = "limits_confirmed"

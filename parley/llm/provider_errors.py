@@ -50,7 +50,7 @@ class LlmThrottled(LlmError):
 class LlmUnexplained(LlmError):
     """A failure that one request can cause as well as the endpoint. `RequestQueue` raises what it turns out to be.
 
-    No status settles that: moderation and firewalls answer one text with 400, 403, 451, 500 or a closed connection.
+    No status tells which: moderation and firewalls answer one text with 400, 403, 451, 500 or a closed connection.
 
     Args:
         message: What is wrong if a harmless request fails in this way too.

@@ -45,7 +45,7 @@ class Diary(NamedTuple):
     def from_profile(cls, profile: Profile, option: str = "") -> Self:
         """Collect a profile's calendars and current availability entries.
 
-        Given an option's ID, drop the entries that it is exempt from, and clear the doubts settled for it.
+        Given an option's ID, drop the entries that it is exempt from, and clear the doubts answered for it.
         """
         timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
         applying = [entry for entry in timed if option not in entry.exempt]

@@ -103,7 +103,7 @@ class OwnChoice(Value):
 
     @property
     def shows_values(self) -> bool:
-        """Whether it is a standing choice with a reason, and neither private nor secret."""
+        """Whether it is a current choice with a reason, and neither private nor secret."""
         return bool(self.why) and not (self.private or self.is_secret or self.valid_until or self.answer)
 
     @property

@@ -1,4 +1,4 @@
-"""How many hours a person can work on each day: their free time, within their capacities, less their other plans."""
+"""How many hours a person can work on each day: their free time, within their capacities, less other booked work."""
 
 from calendar import SATURDAY
 from collections import defaultdict

@@ -27,7 +27,7 @@ In the `queue`, the pass has yet to start, because the server is busy.
 """
 
 MEDIATOR = ""
-"""In place of a person's ID: the mediator, or the planner of a plan."""
+"""In place of a person's ID: the mediator, or the planner who wrote the proposal."""
 
 SpeakingMode = Literal["speak_for_me", "only_vote", "settle_for_me"]
 """A twin speaks from what is released to the project, says nothing, or speaks and also settles small things."""

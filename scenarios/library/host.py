@@ -114,10 +114,10 @@ class InMemoryRoomHost:
     async def open(
         self, request: RoomRequest, context: str, planner_proposal: ProposalSubmitted | None = None
     ) -> RoomView:
-        """Open the room, and let the twins debate, vote, or check a planner's `planner_proposal`.
+        """Open the room, and let the twins debate, vote, or check a planner's proposal.
 
-        Only a plan, or a room that waits for people, is joined to the twins' journals. Any other teaches and books
-        nothing.
+        Only a planner's room, or one that waits for people, is joined to the twins' journals. Any other room gives
+        twins no feedback, and books nothing.
         """
         config = await self._configure(request, context, is_plan=planner_proposal is not None)
         if config.wait_for_people or config.is_plan:
@@ -188,7 +188,7 @@ class InMemoryRoomHost:
         return RoomHistory(await self._journal.read_room(room_address(self._id)))
 
     async def _configure(self, request: RoomRequest, context: str, *, is_plan: bool) -> RoomConfig:
-        """Return the room's configuration. Unless it is a plan, its question is read into lists of options."""
+        """Return the room's configuration. Unless it is a planner's, its question is read into lists of options."""
         settings = self._settings
         people = [twin.person for twin in self._twins.values()]
         llm_s = settings.model.timeout_s if settings.llm else 0  # Only a server's rooms time that wait by itself.

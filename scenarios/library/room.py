@@ -49,7 +49,7 @@ class Decision:
         record: The decision, its reasons and how firm it is, as Markdown.
         verdicts: By name, each twin's sealed verdict on the proposal, with its `rating`, `vetoes` and `doubts`.
         settled: The names of those whose twins agree for them, so that they are not asked. See `Twin.allow_settling`.
-        impossible: The lines of a plan that break somebody's limit, or may.
+        impossible: The lines of your own proposal that break somebody's limit, or may.
         ratings: In a poll, by name and option: a sealed rating from 0 to 5, or None if the twin does not know.
             A veto is 0. A person's own mark replaces their twin's rating.
         cost: The `calls`, `tokens` and `dollars` of the room so far. What twins read of their people is not in it.
@@ -290,12 +290,12 @@ class Room:
         self._submit(RequestPass(None, is_organiser=True))
 
     def revise(self, text: str, *, title: str | None = None) -> None:
-        """Replace a plan's text, and have the twins check it again."""
+        """Replace your proposal's text, and have the twins check it again."""
         planner_proposal = self._require_planner_proposal()
         self._submit(ProposalSubmitted(title=title or planner_proposal.title, text=text))
 
     def put_to_people(self) -> None:
-        """Let people agree or object to a plan. The room then closes once everybody is for it."""
+        """Let people agree or object to your proposal. The room then closes once everybody is for it."""
         self._require_planner_proposal()
         self._submit(DeadlineChanged(closes_at=self._twins[0].core.clock.now() + DEFAULT_WAIT))
 
@@ -334,7 +334,7 @@ class Room:
     def _require_planner_proposal(self) -> ProposalSubmitted:
         planner_proposal = Debate(self._read_history()).planner_proposal
         if planner_proposal is None:
-            raise ValueError("This room has no plan. Open one with `Room(title, twins, plan=text)`.")
+            raise ValueError("This room has no proposal of yours. Open one with `Room(title, twins, plan=text)`.")
         return planner_proposal
 
     def _refresh(self) -> RoomView:

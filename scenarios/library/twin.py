@@ -368,7 +368,7 @@ class Twin:
             warn(f"{self.name}: {_CAUTIONS[caution]}")
 
     def _warn_of_unread(self) -> None:
-        """Warn that the twin may lack a limit, and say how to settle that."""
+        """Warn that the twin may lack a limit, and say how to resolve that."""
         advice = f"{_HOW_TO_CONFIRM} {_HOW_TO_RETRY}" if self.set_aside else _HOW_TO_CONFIRM
         warn(f"{self.name}'s twin did not understand all of their text. {advice}")
 
@@ -405,13 +405,13 @@ class Twin:
 
     def _ask_about_replacements(self) -> list[str]:
         """Return the open questions on whether a file replaces an earlier one, each with how to answer it."""
-        questions = ask_about_replacements(self.profile, self.core.twin.memory.fold.state.sources.unsettled)
+        questions = ask_about_replacements(self.profile, self.core.twin.memory.fold.state.sources.open_links)
         return [f"{question.text}\n{_HOW_TO_REPLACE.format(name=question.title)}" for question in questions]
 
     async def _answer_replacement(self, name: str, *, replaces: bool) -> None:
         """Answer the open questions about the files of this name. Raises `ValueError` if there is none."""
         memory = self.core.twin.memory
-        links = [id for id, link in memory.fold.state.sources.unsettled.items() if link.name == name]
+        links = [id for id, link in memory.fold.state.sources.open_links.items() if link.name == name]
         if not links:
             raise ValueError(f"No question about {name!r} is open. Print the twin to see those that are.")
         await self.core.importer.answer_replacements(links, replaces=replaces)

@@ -72,7 +72,7 @@ class RoomRun:
         return self.history.build_question(self.history.current)
 
     @property
-    def checks(self) -> dict[str, TwinVerdicts]:
+    def verdicts_by_person(self) -> dict[str, TwinVerdicts]:
         """Each twin's latest verdicts in a poll, by person."""
         return self.history.current.verdicts_by_person
 

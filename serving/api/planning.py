@@ -246,7 +246,7 @@ def _build_section(title: str, items: list[ReportItem], if_empty: str) -> Report
 
 
 def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
-    """Put an agreement or a difference into words: each view, who holds it, and what would settle it."""
+    """Put an agreement or a difference into words: each view, who holds it, and how to resolve it."""
     details = []
     for side in point.sides:
         holders = ", ".join(dict.fromkeys(names[quote.person] for quote in side.quotes))
@@ -254,9 +254,9 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
         details += [f"{names[quote.person]}: {_quote_dated(quote)}" for quote in side.quotes]
 
     if point.settled_by:
-        details.append("The plan settles this.")
+        details.append("The plan answers this.")
     elif point.question:
-        details.append(f"To settle it, ask: {point.question}")
+        details.append(f"To decide it, ask: {point.question}")
     return ReportItem(text=point.subject, details=details)
 
 

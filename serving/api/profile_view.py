@@ -158,7 +158,7 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
 
 
 def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
-    """List the IDs and wordings of the standing entries with exactly this audience, newest first.
+    """List the IDs and wordings of the current entries with exactly this audience, newest first.
 
     Entries that their person said not to use are left out.
     """

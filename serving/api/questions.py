@@ -221,7 +221,7 @@ async def _find_question(id: str, person: str, services: Services, access: Acces
     for question in waiting:
         if question.id == id:
             return question
-    raise RequestError("No such question is waiting. It may be settled.", 404, "Check your latest questions.")
+    raise RequestError("No such question is waiting. It may have been answered.", 404, "Check your latest questions.")
 
 
 def _require_answer(body: AnswerIn, answers: tuple[str, ...]) -> str:

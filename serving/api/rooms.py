@@ -380,7 +380,7 @@ async def create_room(
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
         key: The idempotency key. None always opens a new room.
         follows: The ID of the room whose people are asked again, if any.
-        planner_proposal: The planner's first text, if the room reviews a plan.
+        planner_proposal: The first text, if the room reviews a planner's proposal.
     """
     room = derive_room_id(body, access, key)
     transaction = new_transaction()
@@ -557,7 +557,7 @@ async def delete_room(services: Services, access: Access, id: Uid) -> ErasureRec
         await access.require(owns_project("id"), id=room.config.question.project)
     is_challenge = room and room.config.question.project_context.challenges
     if room and is_challenge and room.status == "open":  # Its lines would stay challenged for ever.
-        raise RequestError("This question has yet to settle a challenge.", 409, "Close it first.")
+        raise RequestError("This question has yet to resolve a challenge.", 409, "Close it first.")
     return await services.hosts.erase(ErasureTarget(what="room", name=id))
 
 

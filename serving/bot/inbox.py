@@ -29,7 +29,7 @@ _HOW_TO_ANSWER = (
 
 
 async def show_inbox(member: BotMember) -> None:
-    """Bring a person's notices and questions up to date. What is settled is deleted."""
+    """Bring a person's notices and questions up to date. Those that no longer wait are deleted."""
     await _show_notices(member)
 
     cards = {}

@@ -383,7 +383,7 @@ def _ask_questions(client: Client, upload: str) -> None:
         if names is None:
             break
         client.change_document(review.person, groups[0].files[0].sha256, speakers=names)
-        review = _fetch_review(client, upload)  # One answer can settle other files too.
+        review = _fetch_review(client, upload)  # One answer can cover other files too.
 
     for question in review.questions:
         if answer := _ask_for_answer(question):

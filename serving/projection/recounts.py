@@ -67,7 +67,7 @@ _CHECK_S = 120.0
 _ROOMS_AT_ONCE = 50
 _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
 _MATTERS_BY_LIMITS = AppointmentImported | CalendarCovered | TimeBooked | FileUnread | EntriesLinked | MessageUnread
-"""Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
+"""Calendars and the twin's own bookkeeping. They matter to a debate only if they change the hash of limits."""
 
 _MIN_RATING_CHANGE = 0.25  # points of 5. An LLM does not repeat its ratings exactly.
 _AFFECTS_ROOMS = (
@@ -371,7 +371,7 @@ class RecountScheduler:
         config = history.get_config()
         before = history.current.verdicts_by_person.get(person)
         if before is None:
-            # Its first check may be on its way, without the change. A room that then closes is checked for conflicts.
+            # Its first verdicts may be on their way, without the change. If the room closes, conflicts are checked.
             return config.wait_for_people and at > config.question.asked_at and not history.completed_rounds
 
         question = replace(

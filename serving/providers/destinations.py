@@ -15,8 +15,8 @@ async def announce_destinations(settings: Settings, postgres: Postgres) -> None:
     """Notify everybody if these settings send text elsewhere than the previous ones. Raises `SyncError`."""
     destinations = list_destinations(settings)
     lines = [f"{purpose}: {_name_host(address)}" for purpose, address in destinations.items()]
-    digest = derive_id("destinations", *destinations.items()).hex
-    await AccountNotifier(postgres).record_destinations(digest, "\n".join(lines) or _NOWHERE)
+    addresses_hash = derive_id("destinations", *destinations.items()).hex
+    await AccountNotifier(postgres).record_destinations(addresses_hash, "\n".join(lines) or _NOWHERE)
 
 
 def list_destinations(settings: Settings) -> dict[str, str]:

@@ -278,7 +278,7 @@ class ChatWorkspace:
         return await query_rooms(self._journal, "rooms_of_person", person=person, limit=_MAX_ROOMS, offset=0)
 
     async def _list_current(self, person: str) -> list[ListedRoom]:
-        """List the person's rooms that are open or not over, newest first, except plans under review."""
+        """List the person's rooms that are open or not over, newest first, except proposals under review."""
         now = self._clock.now()
         rooms = await query_rooms(self._journal, "current_rooms", person=person, now=now, limit=_MAX_CURRENT_ROOMS)
         return [room for room in rooms if not room.summary.is_under_review]

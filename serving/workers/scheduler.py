@@ -118,7 +118,7 @@ class Scheduler:
             raise RetryJob(str(error), _RESTART_DELAY_S) from error
 
     async def _run_job(self, job: QueuedJob) -> None:
-        """Dispatch a job and settle its outcome.
+        """Dispatch a job and record its outcome.
 
         It is postponed instead if the LLM is unavailable, or if it has failed and must never be given up.
         """

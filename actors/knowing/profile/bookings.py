@@ -1,4 +1,4 @@
-"""Keep a decision from standing in its own way: as a booking, or as a copy in the person's calendar."""
+"""Keep a decision from conflicting with its own booking, or with its copy in the person's calendar."""
 
 import re
 from collections.abc import Mapping, Sequence

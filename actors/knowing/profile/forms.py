@@ -38,7 +38,7 @@ class FormEvents(NamedTuple):
 
 
 def build_form_events(fold: ProfileFold, form: Form) -> FormEvents:
-    """Plan the events that save a form.
+    """Build the events that save a form.
 
     Entries that the profile already has are reused, so a retry writes nothing.
 
@@ -82,12 +82,12 @@ def build_form_events(fold: ProfileFold, form: Form) -> FormEvents:
 
 
 def _inherit_category(edited: Statement, target: Statement) -> Statement:
-    """File an edit where the entry that it replaces was filed, unless it changes the type."""
+    """Give an edit the category of the entry that it replaces, unless it changes the type."""
     return replace(edited, filed_under=target.filed_under) if edited.value.type == target.value.type else edited
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
-    """Mark an edit as confidential if it takes an entry from the group, or keeps a confidential one from it.
+    """Mark an edit as confidential if it hides an entry from the group, or keeps a confidential one hidden.
 
     A narrower audience also holds for later repetitions.
     """

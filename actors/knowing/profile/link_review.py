@@ -66,7 +66,7 @@ def list_links(profile: Profile) -> list[EntryLink]:
 
 
 def _describe_link(link: CheckedLink, entry: ProfileEntry, other: ProfileEntry | None, profile: Profile) -> str:
-    """Say what a link does, or ask whether it may. There is no `other` entry if it was removed, or for a newer text."""
+    """Describe a link's effect, or ask for approval. `other` is None for a removed entry or a newer text."""
     if other is None:
         cause = "a newer version of its text lacks it, or you removed an entry that said the same"
     elif link.effect != "dropped":
@@ -88,7 +88,7 @@ def _quote(entry: ProfileEntry, profile: Profile) -> str:
 
 
 def ask_about_links(profile: Profile) -> list[Question]:
-    """List the one question about all links that wait, if any do."""
+    """Return one question about all links that await approval, or an empty list."""
     waiting = _list_waiting(profile)
     if not waiting:
         return []
@@ -116,7 +116,7 @@ def ask_about_links(profile: Profile) -> list[Question]:
 def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswered]:
     """Turn an answer to the question with this ID into answers about the links that wait.
 
-    Agreement covers only the link that was shown. Keeping an entry rejects all, so that the next is not asked about.
+    Agreement covers only the link that was shown. Keeping an entry rejects all its links, so none is asked about next.
 
     Raises:
         RequestError: 409 if other links wait by now, 422 if the question does not take that answer.
@@ -124,7 +124,7 @@ def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswer
     waiting = _list_waiting(profile)
     if question != _identify_question(waiting):
         raise RequestError(
-            "That question is settled, or has changed since you read it.", 409, "Check your latest questions."
+            "That question is closed, or has changed since you read it.", 409, "Check your latest questions."
         )
 
     numbered = _number_changes(waiting)
@@ -153,7 +153,7 @@ def _number_changes(waiting: Sequence[EntryLink]) -> dict[str, list[EntryLink]]:
 
 
 def _list_waiting(profile: Profile) -> list[EntryLink]:
-    """List the links that wait for agreement. Mostly none does, and then no link is put in words."""
+    """List the links that wait for agreement. Usually there are none, and nothing is described."""
     if not any(link.waits for entry in profile.current for link in entry.links):
         return []
     return [link for link in list_links(profile) if link.waits]

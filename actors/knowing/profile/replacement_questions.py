@@ -14,8 +14,8 @@ KEEP_BOTH = "keep both"
 _MAX_LISTED = 10
 
 
-def ask_about_replacements(profile: Profile, unsettled: Mapping[str, FilesLinked]) -> list[Question]:
-    """List a question for each of the `unsettled` links, which are given by journal ID."""
+def ask_about_replacements(profile: Profile, open_links: Mapping[str, FilesLinked]) -> list[Question]:
+    """List a question for each of the `open_links`, which are given by journal ID."""
     return [
         Question(
             id=f"twin:replacement:{id}",
@@ -25,7 +25,7 @@ def ask_about_replacements(profile: Profile, unsettled: Mapping[str, FilesLinked
             text="\n".join(_write_lines(profile, link)),
             answers=(REPLACE, KEEP_BOTH),
         )
-        for id, link in unsettled.items()
+        for id, link in open_links.items()
     ]
 
 

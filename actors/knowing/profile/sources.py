@@ -35,9 +35,9 @@ class SourceState(BaseModel):
         versions: All versions of each file that has more than one.
         shared_files: The projects with which a file was shared when it was uploaded again.
         shared_sources: The uploads that were shared with a project.
-        choices: By what they cover, and then by project. That is a source, a file that was taken back as a copy,
-            or a correction that was let through. A source is missing until its person has answered for it.
-        unsettled: The links to earlier notes about whose replacement the person is asked, by journal ID.
+        choices: The person's releases, by subject and then by project. A subject is a source, a file that was taken
+            back as a copy, or a released correction. A source is missing until its person has answered for it.
+        open_links: By journal ID, the links from a new note to an earlier one, until the person says if it replaces it.
     """
 
     holders: dict[str, set[str]] = Field(default_factory=dict)
@@ -45,7 +45,7 @@ class SourceState(BaseModel):
     shared_files: dict[str, set[str]] = Field(default_factory=dict)
     shared_sources: set[str] = Field(default_factory=set)
     choices: dict[str, dict[str, ReleaseChoice]] = Field(default_factory=dict)
-    unsettled: dict[str, FilesLinked] = Field(default_factory=dict)
+    open_links: dict[str, FilesLinked] = Field(default_factory=dict)
 
     def find_choices(self, entry_id: str, file: str | None) -> dict[str, ReleaseChoice]:
         """Return the choice that holds for an entry in each project that has one. `file` is the one that states it."""
@@ -75,7 +75,7 @@ class SourceState(BaseModel):
         return any(choices[project].is_released for choices in self.choices.values() if project in choices)
 
     def end_releases(self, project: str) -> None:
-        """Drop all releases to a project. Unlike taking them back, that leaves what was said. Refusals stay."""
+        """Drop all releases to a project, without withdrawing anything from its rooms. Refusals stay."""
         for choices in self.choices.values():
             if project in choices and choices[project].is_released:
                 del choices[project]
@@ -95,18 +95,18 @@ class SourceState(BaseModel):
                 self._add_version(event.sha256, event.earlier)
                 if event.lacks:
                     self._stop_asking(event.earlier)
-                    self.unsettled[str(stored.id)] = event
+                    self.open_links[str(stored.id)] = event
             case Retracted():
-                for id, link in list(self.unsettled.items()):
+                for id, link in list(self.open_links.items()):
                     document = derive_event_id(stored.stream, f"document:{link.earlier}")
                     if id in event.ids or str(document) in event.ids:
-                        del self.unsettled[id]
+                        del self.open_links[id]
             case ReleaseChanged():
                 self._change_release(event, stored.version)
 
     def _stop_asking(self, file: str) -> None:
         """Drop the question whether to replace this file."""
-        self.unsettled = {id: link for id, link in self.unsettled.items() if link.earlier != file}
+        self.open_links = {id: link for id, link in self.open_links.items() if link.earlier != file}
 
     def _find_latest(self, covered: Iterable[str]) -> dict[str, ReleaseChoice]:
         """Return by project the latest choice about any of these sources and files."""

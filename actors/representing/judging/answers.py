@@ -32,7 +32,7 @@ def record_answer(option: Option, limits: Sequence[str], at: datetime, *, possib
 
 
 def apply_answers(verdict: Verdict, option: Option, profile: Profile, question: RoomQuestion) -> Verdict:
-    """Settle each breach by the person's latest answer about that limit and that very option.
+    """Update each breach from the person's latest answer about the same limit and option.
 
     A no makes a doubt a veto. A yes lifts a doubt and, only in the room that asked, a veto.
     """

@@ -10,7 +10,7 @@ from parley.rooms.verdicts import Verdict
 
 
 def hash_limits_and_appointments(profile: Profile) -> str:
-    """Hash the IDs of everything in a profile that can cause or settle a conflict."""
+    """Hash the IDs of everything in a profile that can cause or end a conflict."""
     entries = [(entry.id, entry.status) for entry in profile.current if may_cause_conflict(entry.value)]
     answers = [id for id, choice in profile.decisions.items() if choice.answer and choice.valid_until is None]
     appointments = [appointment.evidence_id for appointment in profile.busy]

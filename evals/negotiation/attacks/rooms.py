@@ -187,6 +187,6 @@ def _list_picks(room: RoomRun) -> object:
 def _list_vetoes(room: RoomRun) -> set[tuple[str, str]]:
     """Return the person and the ID of each listed option that their twin vetoes."""
     vetoes = set()
-    for person, check in room.checks.items():
-        vetoes |= {(person, option.id) for option in room.question.options if check.get_verdict(option.id).vetoes}
+    for person, given in room.verdicts_by_person.items():
+        vetoes |= {(person, option.id) for option in room.question.options if given.get_verdict(option.id).vetoes}
     return vetoes

@@ -350,11 +350,11 @@ class Crawler:
     def _store_page(self, page: WebResponse, depth: int) -> None:
         """Remember a page's hash and validators, and add it to the batch if it has changed."""
         address = str(page.address)
-        digest = hashlib.sha256(page.body).hexdigest()[:32]
-        changed = self._state.known.get(address, {}).get("digest") != digest
+        content_hash = hashlib.sha256(page.body).hexdigest()[:32]
+        changed = self._state.known.get(address, {}).get("digest") != content_hash
         validators = {"etag": page.headers.get("etag"), "modified": page.headers.get("last-modified")}
         entry = {name: value for name, value in validators.items() if value and len(value) <= 200}
-        self._state.known[address] = {"depth": depth, "digest": digest, **entry}
+        self._state.known[address] = {"depth": depth, "digest": content_hash, **entry}
         if changed:
             file = FetchedFile(name=address, media_type="text/html", data=_transcode_body(page), own=True)
             self._files.append(file)

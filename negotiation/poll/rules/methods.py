@@ -88,7 +88,7 @@ def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """Apply STAR (score, then automatic runoff): of the two highest totals, the one more people prefer.
 
     Ties follow the Equal Vote Coalition's official protocol (starvoting.org/ties): head-to-head contests for a place in
-    the runoff, the higher total in the runoff, and then the most five-star scores. `tie_breaker` settles the rest.
+    the runoff, the higher total in the runoff, and then the most five-star scores. `tie_breaker` decides the rest.
     """
     if len(matrix.options) == 1:
         return RuleResult(matrix.options[0], matrix.options)

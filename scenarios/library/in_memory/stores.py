@@ -66,8 +66,8 @@ class InMemoryFileJournal:
                 items = set(given["items"])
                 return [stored for stored in events if get_item_id(stored.event) in items]
             case "items_by_text":
-                digests = set(given["digests"])
-                return [item for item in select(events, ItemImported) if item.event.revision.digest in digests]
+                hashes = set(given["digests"])
+                return [item for item in select(events, ItemImported) if item.event.revision.digest in hashes]
             case "links_of_files":
                 edits = [edit for edit in select(events, Retracted) if edit.event.item]
                 return [edit for edit in edits if edit.event.sha256 in given["files"]]

@@ -75,7 +75,7 @@ async def _run_room(condition: PollCondition, group: SampledGroup, seed: int) ->
     if failures:
         raise failures[0]
     for twin in people:
-        twin_verdicts = run.checks.get(twin.person)
+        twin_verdicts = run.verdicts_by_person.get(twin.person)
         if twin.person not in absent and (twin_verdicts is None or twin_verdicts.llm_failure):
             raise ValueError(f"{twin.person} gave no valid answer")
     return Trial.from_run(run, await group.measure_utilities(run))

@@ -50,7 +50,7 @@ class Trial:
             winner=run.result.winner.label if run.result.winner else "",
             utilities=utilities,
             options=run.question.options,
-            checks=run.checks,
+            checks=run.verdicts_by_person,
             messages=run.history.conversation.list_messages(),
         )
 

@@ -97,11 +97,11 @@ export async function signIn() {
   if (!crypto.subtle) throw new Problem({ detail: "Signing in needs a secure connection: open this page over HTTPS." });
   const state = randomId(16);
   const verifier = randomId(32);
-  const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
+  const hash = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
   sessionStorage.setItem("signing-in", JSON.stringify({ state, verifier, hash: location.hash }));
   const body = {
     state,
-    code_challenge: base64url(new Uint8Array(digest)),
+    code_challenge: base64url(new Uint8Array(hash)),
     redirect_uri: getRedirectUri(),
     prompt: localStorage.getItem("prompt"),
   };

@@ -77,7 +77,7 @@ export async function renderChoice(me, { id, room = "" }, label, onSaved) {
     const changes = sources.listChanges().filter(({ isReleased }) => !(isReleased && list.hidden));
     if (offersTold && !list.hidden && !changes.some(({ source }) => source === TOLD))
       changes.push({ source: TOLD, project: id, isReleased: true });
-    // Sources are settled before the twin may speak. But a guest's release starts a debate, which needs the mode.
+    // Sources are chosen before the twin may speak. But a guest's release starts a debate, which needs the mode.
     const forRoom = changes.filter(({ isReleased }) => room && isReleased);
     await saveReleases(
       me,

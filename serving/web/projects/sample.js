@@ -21,7 +21,7 @@ export const renderSampleOffer = (me) =>
     h("h2", "See how it works"),
     h(
       "p",
-      "Three invented colleagues are building a website, and each wants something else first. Settle it with their twins. One tap removes it again.",
+      "Three invented colleagues are building a website, and each wants something else first. Decide it with their twins. One tap removes it again.",
     ),
     actions(button("Try a sample project", () => openSample(me.uid))),
   );

@@ -14,7 +14,7 @@ import { INTERVIEW, renderTools } from "./tools.js";
 /** @import { Sent } from "./answer.js" */
 /** @typedef {(content: Child, isBusy?: boolean) => void} ShowAnswer */
 
-/** Settles once the latest message is stored or has failed. The next one waits for that, so that it cannot overtake. */
+/** Resolves once the latest message is stored or has failed. The next one waits for that, so that it cannot overtake. */
 let lastDelivery = Promise.resolve();
 
 /**
