@@ -8,6 +8,8 @@ import pytest
 from parley.settings import REPOSITORY, Settings
 from serving.app import create_app
 
+pytestmark = pytest.mark.core
+
 
 @pytest.fixture(scope="module")
 def operations() -> dict[str, Any]:

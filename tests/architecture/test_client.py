@@ -1,10 +1,14 @@
 """`parley.client` against the OpenAPI document. When this fails: `make client`."""
 
+import pytest
+
 from parley.client import AsyncClient, Client
 from parley.client.operations import Operations
 from parley.settings import Settings
 from serving.app import create_app
 from tools.generate_client import generate_client
+
+pytestmark = pytest.mark.core
 
 
 def test_the_client_has_every_route_and_shape_of_the_document() -> None:

@@ -12,6 +12,8 @@ from serving.runtime.packages import PACKAGES
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.tracked_files import list_tracked_files
 
+pytestmark = pytest.mark.core
+
 REQUIREMENTS = "docs/reference/requirements.md"
 TOUR = "docs/tour.md"
 READMES = [f"{package}/README.md" for package in PACKAGES if (REPOSITORY / package).is_dir()]

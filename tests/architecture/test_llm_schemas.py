@@ -7,12 +7,16 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from actors.advising.suggestions import Ideas
 from actors.chatting.tool_calls import build_reply_schema
 from actors.chatting.workspace import OWNER_TOOLS
 from ingestion.extraction.grounding import ExtractionResponse
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value
+
+pytestmark = pytest.mark.core
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("actors", "ingestion", "negotiation", "parley")

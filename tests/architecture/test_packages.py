@@ -7,9 +7,12 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 import grimp
+import pytest
 
 from parley.settings import REPOSITORY
 from serving.runtime.packages import PACKAGES
+
+pytestmark = pytest.mark.core
 
 VAGUE_NAMES = {"utils", "util", "helpers", "helper", "manager", "managers", "common", "misc", "tools"}
 
@@ -35,6 +38,7 @@ def test_no_module_imports_itself_through_others() -> None:
     TopologicalSorter(imports).prepare()  # raises CycleError, which lists the modules
 
 
+@pytest.mark.own_process("Only a new interpreter has yet to import Parley.")
 def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: Path) -> None:
     (tmp_path / "memory").mkdir()
     (tmp_path / "memory" / "__init__.py").touch()
@@ -50,6 +54,7 @@ def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: 
     assert "Start from the repository's folder" in result.stderr
 
 
+@pytest.mark.own_process("Only a new interpreter has yet to import Parley.")
 def test_no_package_is_shadowed_by_default(tmp_path: Path) -> None:
     ours = f"import sys; sys.path[:0] = ['', {str(REPOSITORY)!r}]"
     code = f"{ours}; from serving.runtime.packages import find_shadowed_packages as find; print(find())"

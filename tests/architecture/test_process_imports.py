@@ -9,6 +9,8 @@ import pytest
 from parley.settings import REPOSITORY
 from parley.testing import ScriptedEndpoint
 
+pytestmark = pytest.mark.own_process("Only a new interpreter shows what an import loads.")
+
 STORE_CLIENTS = {"mem0", "graphiti_core", "neo4j", "onnxruntime"}
 ON_FIRST_USE = {
     "a2a",

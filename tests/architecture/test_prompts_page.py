@@ -2,8 +2,12 @@
 
 import re
 
+import pytest
+
 from parley.settings import REPOSITORY
 from tests.architecture.tracked_files import list_tracked_files
+
+pytestmark = pytest.mark.core
 
 PAGE = (REPOSITORY / "docs/reference/prompts.md").read_text()
 

@@ -15,6 +15,8 @@ from parley import settings
 from parley.settings import REPOSITORY, VENDOR_ENVIRONMENT
 from tests.architecture.tracked_files import list_tracked_files
 
+pytestmark = pytest.mark.core
+
 REGISTRIES = re.compile(
     r"https?://[\w.-]*(?:pypi|pythonhosted|artifactory|nexus|jfrog|devpi|registry)[\w.-]*|--(?:extra-)?index-url|--trusted-host"
 )
@@ -62,6 +64,7 @@ def test_every_pin_of_the_npm_lock_file_has_a_hash_and_none_has_an_address() -> 
     assert [name for name, pin in packages.items() if name and ("resolved" in pin or "integrity" not in pin)] == []
 
 
+@pytest.mark.own_process("Only a new interpreter has yet to import Parley.")
 def test_telemetry_is_off_before_any_vendor_is_imported() -> None:
     code = "import json, os, parley.settings; print(json.dumps(dict(os.environ)))"
     environment = {"PATH": "/usr/bin:/bin", "MEM0_TELEMETRY": "True", "RAY_USAGE_STATS_ENABLED": "1"}
@@ -117,6 +120,7 @@ def find_query_names(file: Path) -> set[str]:
     return named
 
 
+@pytest.mark.own_process("ONNX Runtime writes it when it is first imported.")
 def test_encoder_writes_no_device_id_outside_ci(tmp_path: Path) -> None:
     script = "from memory.encoders.embedding import LocalEmbedder; LocalEmbedder()"
     environment = {"HOME": str(tmp_path), "HF_HUB_CACHE": HF_HUB_CACHE}

@@ -13,6 +13,8 @@ from serving.auth.rules import PUBLIC
 from serving.http.authentication import is_public
 from serving.http.routes import list_routes
 
+pytestmark = pytest.mark.core
+
 SERVING = REPOSITORY / "serving"
 ENTRY_POINTS = sorted(
     [

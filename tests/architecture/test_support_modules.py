@@ -8,6 +8,8 @@ import pytest
 from parley.settings import REPOSITORY
 from tests.architecture.tracked_files import list_tracked_files
 
+pytestmark = pytest.mark.core
+
 TEST_MODULE = re.compile(r"\btests(?:\.\w+)*?\.test_\w+")
 
 

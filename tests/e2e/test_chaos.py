@@ -10,6 +10,8 @@ from evals.chaos.command import chaos_server, inject_faults
 from evals.chaos.people import AcceptedRequests, ChaosWorkload
 from parley.client import Client
 
+pytestmark = pytest.mark.own_process("The benchmark kills the processes of a server with two replicas.")
+
 KINDS = ("twins", "replica")
 """The kills that test_kills.py lacks: a twin host that other processes use for the stores, and one replica of two."""
 

@@ -25,6 +25,8 @@ from tests.fakes.hanging import hanging
 from tests.fakes.s3_storage import S3Storage
 from tests.graph_fixtures import NEEDS_NEO4J
 
+pytestmark = pytest.mark.own_process("It starts two Ray nodes, and kills one.")
+
 SETTINGS = {**NO_ENTITIES, "PARLEY_SERVE__REPLICAS": "2", "PARLEY_RAY__ROOM_HOSTS": "2", "PARLEY_ROOM__ANSWER_S": "300"}
 PEOPLE = {"ana": ("sushi", "Gaivota"), "ben": ("pizza", "Albatross"), "cleo": ("sushi", "Pelican")}
 """What each loves, and their boat, which only a memory holds."""

@@ -24,6 +24,9 @@ from tests.e2e.exports import (
     make_whatsapp_export,
 )
 from tests.e2e.server import ApiClient, assert_accepted
+from tests.e2e.stalls import stall_events
+
+pytestmark = pytest.mark.own_process("It kills a whole server, and compares its stores with those of a new one.")
 
 PERSON = "ilsa"
 NAME = "Ilsa Berg"
@@ -161,7 +164,7 @@ def killed(ingestion_env: IngestionEnv, earlier_dead_letters: int) -> RunningSer
     """The server after it was killed with its stores in mid-import, restarted, and finished the import."""
     client = ingestion_env.client
     upload_first_version(client)
-    with stores.stall_events(ingestion_env.server, f"twin/{PERSON}", ITEM_KINDS, ITEMS - 10):  # or it might finish
+    with stall_events(ingestion_env.server, f"twin/{PERSON}", ITEM_KINDS, ITEMS - 10):  # or it might finish
         upload = assert_accepted(client.post_upload(PERSON, make_files()))["upload_id"]
         wait_for(lambda: count_journaled(client) > 0.4 * ITEMS, "a good part of it is read", TIMEOUT_S)
         ingestion_env.server.kill_all()

@@ -226,6 +226,7 @@ def test_hanging_twin_host_is_reported_and_gives_503(ray_client: ApiClient, ray_
     assert answer["missing_sources"] == []
 
 
+@pytest.mark.own_process("`parley serve` must find the server that has recovered.")
 def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ray_client: ApiClient) -> None:
     message = {"session_id": "before", "message_id": "m1"}
     before = ray_client.ask(ray_client.create_person("otto"), "I love sushi.", **message)

@@ -14,6 +14,8 @@ from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.fakes.watching import notice_words
 
+pytestmark = pytest.mark.own_process("No shared server has only the default settings.")
+
 NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
 GADGET = "It compares your face with the picture on your member's card."
 DRAFT = "How do we verify dating-site photos now?"

@@ -1,4 +1,7 @@
-"""With one twin per Ray actor, each active twin is a named process that borrows its host's stores."""
+"""Twins as Ray actors, and imports as Ray tasks, survive a kill.
+
+With one twin per Ray actor, each active twin is a named process that borrows its host's stores.
+"""
 
 import os
 import signal
@@ -10,17 +13,22 @@ import psutil
 import pytest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
+from parley.events.imports import ChunkImported
 from parley.testing import Call, Scenario, ScriptedEndpoint
 from parley.testing.server import NO_COMPACTION, NO_ENTITIES, RunningServer, running_server
 from parley.testing.waiting import wait_for
 from scenarios.demo.command import list_twin_actors
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
+from tests.e2e import stores
 from tests.e2e.food_diary import ALLERGIC
-from tests.e2e.server import ApiClient, get_winner
+from tests.e2e.server import ApiClient, assert_accepted, get_winner
+from tests.e2e.stalls import stall_events
 from tests.fakes.http_server import Answer, HttpServer
 
 ANA = "ana-dinner"
 BEN = "ben-dinner"
+
+pytestmark = [pytest.mark.core, pytest.mark.own_process("It kills the processes of a server with an actor per twin.")]
 
 
 @pytest.fixture(scope="module")
@@ -96,6 +104,29 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     api.wait_for_projections()
     for person in (ANA, BEN):
         assert len(api.api.get_proposal_status(state["config"]["question"]["id"], person=person).votes) == 1
+
+
+def test_an_import_whose_task_is_killed_resumes_and_stores_everything_once(
+    api: ApiClient, actor_server: RunningServer
+) -> None:
+    hobbies = ("chess", "hiking", "jazz", "opera", "rowing")
+    notes = {f"{hobby}.md": f"I love {hobby}.\n" for hobby in hobbies}
+
+    def list_stored() -> list[str]:
+        chunks = stores.read_events(actor_server, BEN, ChunkImported)
+        return sorted(hobby for chunk in chunks for hobby in hobbies if hobby in chunk.text)
+
+    with stall_events(actor_server, f"twin/{BEN}", [ChunkImported.get_kind()], limit=3) as is_stalled:
+        upload = assert_accepted(api.post_upload(BEN, notes))["upload_id"]
+        wait_for(is_stalled, "a part of the upload is stored")
+        assert 0 < len(list_stored()) < len(hobbies)
+        for task in wait_for(lambda: actor_server.descendants("ray::run_task"), "a Ray task is importing"):
+            os.kill(task, signal.SIGKILL)
+
+    assert [file["state"] for file in api.wait_for_upload(upload)] == ["ingested"] * len(hobbies)
+    assert list_stored() == list(hobbies)
+    assert [api.list_preferences(BEN).count(f"like {hobby}") for hobby in hobbies] == [1] * len(hobbies)
+    assert api.api.get_jobs().dead_letters == 0
 
 
 def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiClient, collector: HttpServer) -> None:
