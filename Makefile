@@ -15,7 +15,7 @@ NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_mod
 HAS_JAVA := java --version 2>/dev/null | awk 'NR == 1 { major = $$2 + 0 } END { exit major < 25 }'
 HAS_NODE := command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'
 
-.PHONY: help install extras dev demo test test-core test-slow test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-core test-slow test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-python lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 24
@@ -46,12 +46,17 @@ test-core: .venv/.dev ## Test access, privacy, erasure, upgrades, crashes on Ray
 	@$(MAKE) --no-print-directory npm-for-tests
 	@$(PYTEST) -m "core and not slow" --ignore tests/unit
 
-test-slow: .venv/.dev ## Test the rest, or one PART=api|page|bot|integration|unit|crashes|benchmarks
-	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
+test-slow: .venv/.dev ## Test the rest, or one PART=api|page|bot|integration|unit|crashes|benchmarks|packages
+ifeq ($(filter-out packages,$(PART)),)
+	@$(MAKE) --no-print-directory -j2 $(OUTPUT_SYNC) test-wheel check-locks
+endif
 ifeq ($(filter-out crashes,$(PART)),)
 	@$(PY) -m pytest -q $(ALONE)
 endif
+ifneq ($(PART),packages)
+	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PYTEST) -m slow --ignore $(ALONE) $(addprefix --part ,$(PART))
+endif
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
@@ -85,7 +90,9 @@ serve: .venv/.ready ## Start the server in the background
 stop: .venv/.ready ## Stop the server
 	@$(PARLEY) stop
 
-lint: .venv/.dev lint-web ## Check formatting, lint, dead code, types, import layers and the docs
+lint: lint-python lint-web ## Check formatting, lint, dead code, types, import layers and the docs
+
+lint-python: .venv/.dev
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyrefly check --summary=none
@@ -101,7 +108,7 @@ check: .venv/.dev ## Run the linters and the fast unit tests
 
 unit-tests:
 	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not core and not hypothesis" tests/unit
-	@$(PY) -m pytest -q tests/architecture
+	@$(PY) -m pytest -q -m core tests/architecture
 
 neo4j: .venv/.ready ## Download and start Neo4j (needs Java 25 and Maven)
 	@$(PARLEY) neo4j start
