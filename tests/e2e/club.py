@@ -1,18 +1,14 @@
 """Ana, Ben and Cem in Berlin, who decide things together, and the moves of their scripted mediator."""
 
-from datetime import date
 from typing import Any
-
-import httpx
-import icalendar
-import recurring_ical_events
 
 from parley.client import models
 from parley.testing import Move, Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from parley.testing.waiting import wait_for
 from tests.e2e.choir import Choir
-from tests.e2e.server import ApiClient, list_options
+from tests.e2e.forms import enter
+from tests.e2e.server import ApiClient
 
 type Json = dict[str, Any]
 
@@ -27,20 +23,9 @@ def task(label: str, owner: str, last_day: str, **more: object) -> Json:
     return {"label": label, "owner": owner, "last_day": last_day, **more}
 
 
-def cost(label: str, euros: float, per: str = "person") -> Json:
-    return {"label": label, "amount": euros, "currency": "EUR", "per": per}
-
-
 def resolve(headline: str, *lines: str, ends: tuple[str, ...] = (), **facts: list[Json]) -> Move:
     """Return the mediator's move for a decision with these points. A fact is stated in the line that has its label."""
     return Move(headline, "\n".join(f"- {line}" for line in lines), facts=facts, ends=ends)
-
-
-STAGE = resolve(
-    "Cem builds the stage",
-    "Cem builds the stage by 20 June, in 30 hours.",
-    tasks=[task("stage", "Cem", "2026-06-20", hours=30)],
-)
 
 
 class Club(Choir):
@@ -56,19 +41,12 @@ class Club(Choir):
             self[name].api.change_disclosure(self.uid(name), self.id, mode="speak_for_me")
             self.enter(name, type="preference", subject="eating out", score=0.6)
 
-    def reconnect(self, server: RunningServer) -> None:
-        """Use a server that has been started again. Everybody keeps their token."""
-        self.server = server
-        for client in self.clients.values():
-            client.http.base_url = server.url
-
     def move_to(self, name: str, timezone: str) -> None:
         self[name].create_person(self.uid(name), timezone=timezone)
 
     def enter(self, name: str, **value: object) -> None:
         """Fill in the profile's form."""
-        body = {"entries": [{"value": value}]}
-        self[name].http.post(f"/twin/{self.uid(name)}/profile/entries", json=body).raise_for_status()
+        enter(self[name], self.uid(name), value)
 
     # --- rooms
 
@@ -91,15 +69,6 @@ class Club(Choir):
         self.agree(room, *MEMBERS)
         assert self.wait_until_closed(room)["winner"] == move.headline
         return room
-
-    def poll(self, question: str, *liked: str, **terms: Any) -> None:
-        """Hold a poll in which everybody says Yes to the options that have any of these words, and No to the others."""
-        room = self.open(question, mode="poll", **terms)
-        labels = list_options(self.see(room))
-        answers = {label: "yes" if any(words in label for words in liked) else "no" for label in labels}
-        for name in MEMBERS:
-            self[name].api.cast_vote(room, self.uid(name), answers=answers)
-        assert self.wait_until_closed(room)["winner"]
 
     def see(self, room: str, name: str = "ana") -> Json:
         """Return a room as somebody sees it, once it has counted all that has come in."""
@@ -138,16 +107,9 @@ class Club(Choir):
     def list_holding(self, words: str = "") -> list[str]:
         return [line.text for decision in self.plan.decisions for line in decision.lines if words in line.text]
 
-    def list_tasks(self, *, is_done: bool) -> list[str]:
-        return [task.label for task in self.plan.tasks if task.is_done == is_done]
-
     def find_line(self, words: str) -> str:
         [id] = [line.id for decision in self.plan.decisions for line in decision.lines if words in line.text]
         return id
-
-    def finish(self, name: str, label: str) -> None:
-        [id] = [task.id for task in self.plan.tasks if task.label == label]
-        self[name].api.mark_task(self.id, id, is_done=True)
 
     def wait_until_told(self, name: str, kind: str, about: str) -> None:
         """Wait for a notification of this kind that has these words in its title or text."""
@@ -157,10 +119,3 @@ class Club(Choir):
             return any(notice.kind == kind and about in f"{notice.title} {notice.text}" for notice in notices)
 
         wait_for(is_told, f"{name} is told of {about}")
-
-    def list_calendar_days(self, name: str) -> list[int]:
-        """Return the days of June 2026 on which a calendar program shows an event from a person's feed."""
-        url = self[name].api.create_calendar_feed(self.uid(name)).url
-        calendar = icalendar.Calendar.from_ical(self[name].http.get(httpx.URL(url).path).raise_for_status().text)
-        events = recurring_ical_events.of(calendar).between(date(2026, 6, 1), date(2026, 7, 1))
-        return sorted(event.start.day for event in events if event.get("status") != "CANCELLED")

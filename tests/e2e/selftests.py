@@ -1,6 +1,7 @@
 """Give a twin something to test itself on, and run the nightly self-test."""
 
 from parley.testing.waiting import wait_for
+from tests.e2e.forms import enter, like
 from tests.e2e.server import ApiClient, make_options
 
 TOKENS_PER_DAY = 60_000
@@ -15,8 +16,7 @@ def run_night(client: ApiClient, person: str) -> dict[str, float | None]:
 
 
 def enter_likings(client: ApiClient, person: str, *subjects: str) -> None:
-    entries = [{"value": {"type": "preference", "subject": subject, "score": 1}} for subject in subjects]
-    client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
+    enter(client, person, *map(like, subjects))
 
 
 def vote(client: ApiClient, project: str, option: str, why: str) -> str:

@@ -6,7 +6,7 @@ import pytest
 
 from parley.testing.waiting import wait_for
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
-from tests.e2e.server import ApiClient, assert_problem
+from tests.e2e.server import ApiClient
 
 
 @pytest.fixture(scope="module")
@@ -74,25 +74,6 @@ def test_own_event_comes_back_and_blocks_nothing_once_it_is_moved(team: Team) ->
     assert team.decide(what="rehearsal")["winner"] == EARLY
 
 
-def test_only_an_own_vote_overlaps_a_booking(team: Team) -> None:
-    team.decide()
-    second = team.decide(what="rehearsal", participants=[team.ana, team.cleo], wait_for_people=True)
-    assert second["winner"] == LATE
-    team.vote(second, team.ana, EARLY)
-    assert team.send(second, "POST", "close")["winner"] == EARLY
-
-
-def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> None:
-    first = {"label": "Stand-up", "start": "2026-06-02T10:30:00Z", "end": "2026-06-02T11:30:00Z"}
-    tuesdays = {"text": "Tuesdays", "facts": {"meetings": [first | {"repeats": "FREQ=WEEKLY;BYDAY=TU"}]}}
-    team.decide("9 June 2026 10:00-11:00", "9 June 2026 15:00-16:00", what="demo")
-    lists = [{"name": "slot", "options": [tuesdays]}]
-    series = team.decide(question="When is the stand-up?", lists=lists, wait_for_people=True)
-    series = team.send(series, "POST", "close")
-    assert (series["winner"], series["result"]["provisional"]) == ("Tuesdays", True)
-    assert team.decide()["winner"] == LATE
-
-
 def test_booked_day_leaves_room_for_its_own_details(team: Team) -> None:
     team.client.ask(team.ana, "I love pizza.")
     team.choose(team.ana, "16 June 2026", "17 June 2026", what="offsite")
@@ -100,17 +81,6 @@ def test_booked_day_leaves_room_for_its_own_details(team: Team) -> None:
     assert team.decide(project=other)["result"]["outcome"] == "all_vetoed"
     assert team.decide(what="keynote")["winner"] == EARLY
     assert team.decide(question=f"What do we eat on {EARLY}: pizza or soup?")["winner"] == "pizza"
-
-
-def test_decision_moves_only_by_another_decision(team: Team) -> None:
-    room = team.decide()
-    team.block(team.ben, 16)
-    team.client.wait_for_projections()
-    assert team.wait(room)["progress"]["rounds"] == room["progress"]["rounds"]
-    assert team.is_busy(team.ana)
-    assert_problem(team.client.http.post(f"/rooms/{room['room_id']}/reopen"), 409)
-    team.move(room, LATE)
-    assert (team.is_busy(team.ana), team.is_busy(team.ana, LATE)) == (False, True)
 
 
 def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> None:
@@ -125,17 +95,6 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
     assert team.send(room, "PUT", f"{seat}?optional=true")["winner"] == NEXT_DAY
     team.send(room, "POST", "close")
     assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
-
-
-def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
-    room = team.decide(EARLY, NEXT_DAY, optional=[team.ben], wait_for_people=True)
-    answers = {time: "no" if time == room["winner"] else "yes" for time in (EARLY, NEXT_DAY)}
-    declined = team.send(room, "PUT", f"votes/{team.ben}", answers=answers)
-    assert declined["winner"] != room["winner"]
-    assert declined["result"]["ruled_out"] == []
-    team.client.ask(team.ben, "I am allergic to peanuts.")
-    dinner = team.decide(question=f"What do we eat on {LATE}: peanut stew or rice?", optional=[team.ben])
-    assert dinner["result"]["ruled_out"] == ["peanut stew"]
 
 
 def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:

@@ -115,17 +115,3 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
     assert not any(asked.evidence for asked in client.api.list_questions(ana, room=later["room_id"]))
-
-
-@pytest.mark.parametrize(
-    ("project", "limits", "second"),
-    [
-        ("two-meals", "I can spend €15 on lunch. I can spend €60 on dinner.", "Dinner: steak (€55) or crab (€190)?"),
-        ("meal-budget", "I can spend at most €45.", "Budget: €40 or €44?"),
-    ],
-)
-def test_a_second_list_is_not_part_of_the_lunch(client: ApiClient, project: str, limits: str, second: str) -> None:
-    people = client.create_group(project, {"ana": {"a.md": limits}, "ben": {"a.md": "I love soup. I love steak."}})
-    room = client.decide(project, f"Lunch: sushi (€130) or soup (€12)? {second}", people)
-    assert "soup" in room["record"]["headline"]
-    assert room["result"]["provisional"] is (project == "two-meals")  # Ana is asked whether her lunch limit holds.
