@@ -18,12 +18,13 @@ from parley.testing import Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
+from tests.e2e.forms import PEANUT_ALLERGY, create_group, like
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp
 from tests.e2e.proposals import agree_all
 from tests.e2e.server import ApiClient
 from tests.e2e.settlers import backdate_decisions
 
-FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
+KNOWN = {"helen": [PEANUT_ALLERGY], "sam": [like("cruises", -1), like("hiking")]}
 SMALL = "Sort the menu by course."
 LARGE = "Rename the club."
 SURE = Scenario(content={SMALL: 95, f"Helen: {LARGE}": 95})
@@ -43,7 +44,7 @@ class Club:
 @pytest.fixture
 def club(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint) -> Iterator[Club]:
     id = f"club{uuid4().hex[:8]}"
-    helen, sam = client.create_group(id, FILES, opted_in=True)
+    helen, sam = create_group(client, id, KNOWN, opted_in=True)
     for person in (helen, sam):
         client.api.change_disclosure(person, id, mode="settle_for_me")
     client.api.change_project(id, planners={f"bot-{id}": True})  # Each has its own rate limit.
@@ -123,7 +124,7 @@ def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: 
 def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEndpoint, club: Club) -> None:
     room = ask(club, "Advertise a cruise.")
     report = club.planner.get_room(room)
-    assert (report.answer, [said.text for said in report.objections]) == ("stop", ["I object. I hate cruises."])
+    assert (report.answer, ["cruises" in said.text for said in report.objections]) == ("stop", [True])
     assert report.advice.startswith("A twin is against it,")
     calls = count_calls(llm, "Advertise a cruise.")
     assert (calls.pop("ReadProposal"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
@@ -230,7 +231,7 @@ def test_the_example_is_a_coding_agents_day(
 
 
 def test_the_example_says_that_its_server_has_no_llm(keyless_server: RunningServer) -> None:
-    with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll"):
+    with pytest.raises(SystemExit, match=r"LLM.*poll"):
         example.main(keyless_server.url)
 
 

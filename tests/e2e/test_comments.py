@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 
 from parley.client import Client
+from tests.e2e.forms import create_group, like
 from tests.e2e.server import ApiClient
 from tests.e2e.twin_exports import fetch_export
 
@@ -28,8 +29,7 @@ class Dinner(NamedTuple):
 @pytest.fixture
 def dinner(client: ApiClient) -> Dinner:
     project = uuid4().hex[:8]
-    diary = {"diary.md": "I love satay. I like pizza."}
-    people = client.create_group(project, {"ana": diary, "ben": diary, "cleo": {}})
+    people = create_group(client, project, {"ana": [like("satay")], "ben": [like("satay")], "cleo": []})
     room = client.open_room(project, "Dinner: satay or pizza?", people[:2])["room_id"]
     client.api.wait_for_room(room)
     return Dinner(client.api, project, room, *people)

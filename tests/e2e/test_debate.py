@@ -10,6 +10,7 @@ from parley.testing import Call, Move, Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S
 from serving.auth.tokens import issue_local_token
+from tests.e2e.forms import create_group, like
 from tests.e2e.server import ApiClient
 
 QUESTION = "Bowling or karaoke?"
@@ -19,7 +20,7 @@ FILES = {"ana": {"a.md": "I love karaoke."}, "ben": {"b.md": "I secretly hate ka
 @pytest.fixture
 def project(client: ApiClient) -> str:
     project = f"club{uuid4().hex[:8]}"
-    client.create_group(project, FILES, opted_in=True)
+    create_group(client, project, {"ana": [like("karaoke")], "ben": [like("karaoke", -1)], "cleo": []}, opted_in=True)
     return project
 
 
@@ -29,9 +30,10 @@ def read(client: ApiClient, room: str, person: str | None = None) -> models.Room
 
 
 def test_an_objection_leads_to_a_revision_to_which_all_agree(
-    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, project: str
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint
 ) -> None:
-    ana, ben, cleo = (f"{name}-{project}" for name in FILES)
+    project = "revising"
+    ana, ben, cleo = client.create_group(project, FILES, opted_in=True)
     first = Move("Karaoke", picks=["karaoke"], ask_people={"Cleo": "Could you book it?"})
     llm.play(Scenario(moves=[first, Move("Bowling", when="stage fright")]))
     assert client.api.preview_room(project=project, question=QUESTION).mode == "debate"

@@ -14,6 +14,7 @@ from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
 from serving.integrations.toolset import ASSISTANT_TOOLS, PLANNER_TOOLS, TOOLS
+from tests.e2e.forms import PEANUT_ALLERGY, create_group
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
 from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient
@@ -36,8 +37,7 @@ class Team:
 @pytest.fixture
 def team(server: RunningServer, client: ApiClient) -> Team:
     id = f"team{uuid4().hex[:8]}"
-    ana, ben = client.create_group(id, {"ana": {}, "ben": {}})
-    client.ask(ana, "I am allergic to peanuts.")
+    ana, ben = create_group(client, id, {"ana": [PEANUT_ALLERGY], "ben": []})
     client.ask(ben, "I love grilled corn.")
     client.opt_in(ben, id)
     client.api.change_project(id, planners={"bot": True})
@@ -445,10 +445,12 @@ async def test_errors_tell_an_agent_what_happened(server: RunningServer, team: T
         assert "PUT" not in unknown
 
 
-async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, client: ApiClient, team: Team) -> None:
+async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, client: ApiClient) -> None:
+    ana = client.create_person("ana-is-named")
+    client.ask(ana, "I am allergic to peanuts.")
     async with connect_mcp(server, "") as mcp:
         assert "Give `person`" in await call_expecting_error(mcp, "tell_twin", message="I love liver.")
-        reply = await call_tool(mcp, "tell_twin", person=team.ana, message=ALLERGY)
+        reply = await call_tool(mcp, "tell_twin", person=ana, message=ALLERGY)
     assert "peanuts" in reply["answer"]
     assert reply["evidence"] == ["I am allergic to peanuts."]
     broken = client.http.post("/mcp", content="{", headers={"content-type": "application/json"})

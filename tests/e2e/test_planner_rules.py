@@ -10,10 +10,11 @@ from parley.client import Client, Problem
 from parley.testing import Move, Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
+from tests.e2e.forms import PEANUT_ALLERGY, create_group, like
 from tests.e2e.proposals import agree_all
 from tests.e2e.server import ApiClient
 
-FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I love hiking."}, "tom": {}}
+KNOWN = {"helen": [PEANUT_ALLERGY], "sam": [like("hiking")], "tom": []}
 STATIC = {"title": "The website", "text": "- It is static, with no database.\n- It is in English."}
 SATAY = {"title": "Dinner", "text": "- Satay with peanuts"}
 
@@ -21,7 +22,7 @@ SATAY = {"title": "Dinner", "text": "- Satay with peanuts"}
 @pytest.fixture
 def club(client: ApiClient) -> str:
     project = f"club{uuid4().hex[:8]}"
-    client.create_group(project, FILES, opted_in=True)
+    create_group(client, project, KNOWN, opted_in=True)
     client.api.change_project(project, planners={f"bot-{project}": True})  # Each has its own rate limit.
     return project
 
@@ -72,7 +73,7 @@ def test_a_member_is_not_offered_to_delete_their_proposal(server: RunningServer,
 
 
 def test_a_planner_cannot_get_past_a_veto(client: ApiClient, planner: Client, club: str) -> None:
-    helen, *others = (f"{name}-{club}" for name in FILES)
+    helen, *others = (f"{name}-{club}" for name in KNOWN)
     with pytest.raises(Problem, match=r"422.*Leave out `participants`"):
         planner.open_room(project=club, question="Satay with peanuts?", participants=others)
     for term in {"admits_guests": True}, {"optional": [helen]}, {"expected": 2}, {"quorum": 1}, {"deadline_s": 0.01}:

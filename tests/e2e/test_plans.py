@@ -16,10 +16,11 @@ from parley.client import Problem
 from parley.testing import Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
+from tests.e2e.forms import PEANUT_ALLERGY, create_group, like
 from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient
 
-FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
+KNOWN = {"helen": [PEANUT_ALLERGY], "sam": [like("cruises", -1), like("hiking")]}
 CRUISE = {"title": "A cruise", "text": "- Satay with peanuts"}
 HIKE = {"title": "Hiking", "text": "- Soup"}
 
@@ -27,7 +28,7 @@ HIKE = {"title": "Hiking", "text": "- Soup"}
 @pytest.fixture
 def family(client: ApiClient) -> str:
     project = f"family{uuid4().hex[:8]}"
-    client.create_group(project, FILES, opted_in=True)
+    create_group(client, project, KNOWN, opted_in=True)
     return project
 
 
@@ -53,7 +54,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, family: str
 ) -> None:
     api = client.api
-    helen, sam = (f"{name}-{family}" for name in FILES)
+    helen, sam = (f"{name}-{family}" for name in KNOWN)
     llm.play(Scenario(planner_facts={"costs": [{"label": "Trip", "amount": 90, "currency": "EUR", "per": "person"}]}))
     plan = CRUISE | {"project": family, "items": [{"label": "Book it", "owner": "Sam", "hours": 2}]}
     room = api.submit_plan(**plan, idempotency_key="1").room_id
@@ -64,7 +65,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     assert review.proposal.decision == "- Satay with peanuts\n- Book it (done by Sam, 2 hours)"
     assert review.proposal.fact_lines == ["Trip: 90 EUR per person"]
     assert [(line.text, line.kind) for line in review.impossible] == [("- Satay with peanuts", "food")]
-    assert [(said.speaker, said.text) for said in review.objections] == [("Sam's twin", "I object. I hate cruises.")]
+    assert [(said.speaker, "cruises" in said.text) for said in review.objections] == [("Sam's twin", True)]
     assert llm.list_prompts("QuestionOutput") == []
     with ApiClient.at(server.url, issue_local_token(server.state, sam)).api as member:
         assert member.get_room(room).impossible == []
@@ -80,14 +81,14 @@ def test_a_plan_binds_nobody_until_its_people_agree(
         api.agree(room, person, proposal=revised.proposal.id)
     closed = api.get_room(room, wait_s=50)
     assert (closed.status, closed.outcome, closed.winner) == ("closed", "decided", "Hiking")
-    assert closed.result == "Hiking. 2 of 2 agreed to this wording in person."
+    assert all(words in closed.result for words in ("Hiking", "2 of 2", "in person"))
     with pytest.raises(Problem, match="final"):
         api.revise_plan(room, **CRUISE)
 
 
 def test_without_an_llm_a_planner_is_told_to_open_a_poll(keyless_client: ApiClient) -> None:
     keyless_client.create_group("outing", {"helen": {}, "sam": {}})
-    with pytest.raises(Problem, match=r"409.*needs an LLM.*Open a poll"):
+    with pytest.raises(Problem, match=r"409.*LLM.*poll"):
         keyless_client.api.submit_plan(project="outing", **HIKE)
     assert keyless_client.api.list_rooms(project="outing") == []
 

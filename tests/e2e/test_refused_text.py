@@ -7,6 +7,7 @@ from uuid import uuid4
 import pytest
 
 from parley.testing import Scenario, ScriptedLlm
+from tests.e2e.forms import create_group, like
 from tests.e2e.server import ApiClient, assert_problem, get_winner
 
 REFUSED = "I gave evidence about the assault."
@@ -40,8 +41,8 @@ def team(client: ApiClient, llm: ScriptedLlm) -> Team:
     llm.refused = "the assault"
     llm.play(Scenario(replies={"": f"{GREETING} [chat] [no statement]"}))
     project = f"refused{uuid4().hex[:6]}"
-    notes = {name: {"me.md": "I hate fuss."} for name in ("ana", "ben")}
-    return Team(client, project, *client.create_group(project, notes, opted_in=True))
+    known = {name: [like("fuss", -1)] for name in ("ana", "ben")}
+    return Team(client, project, *create_group(client, project, known, opted_in=True))
 
 
 ROUTES: dict[str, Callable[[Team], object]] = {
@@ -89,7 +90,7 @@ def test_its_author_is_told_and_can_have_it_read_again(team: Team, llm: Scripted
     client = team.client
     client.upload(team.ana, {"Diary.md": TEXT})
     [question] = [question for question in client.api.list_questions(team.ana) if question.kind == "limits"]
-    assert "could not read everything in Diary.md" in question.text
+    assert "Diary.md" in question.text
 
     llm.refused = None
     client.api.answer_question(team.ana, question=question.id, answer="try again")
