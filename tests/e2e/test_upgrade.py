@@ -1,4 +1,4 @@
-"""This version opens the states that released ones saved in `tests/releases/`."""
+"""This version opens the states, exports and twins that released ones saved in `tests/releases/`."""
 
 import re
 import tomllib
@@ -18,6 +18,7 @@ from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from memory.stored_format import FOLDED
 from negotiation.room_state.state import RoomHistory
+from parley import Twin
 from parley.clock import FixedClock
 from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import TimeBooked
@@ -28,7 +29,8 @@ from parley.testing.server import RunningServer, running_server
 from parley.testing.waiting import wait_for
 from serving.stores.room_index import load_listed_rooms
 from tests.e2e import stores
-from tests.e2e.server import ApiClient, get_winner, run_command
+from tests.e2e.commands import run_on_state
+from tests.e2e.server import ApiClient, get_winner
 from tests.fakes.events import AT
 from tests.releases import plans
 from tests.releases.events import place_samples, store_old_events
@@ -47,7 +49,10 @@ from tests.releases.state import (
 from tests.stores_fixtures import new_database
 from tools.write_schema import SCHEMA, describe_schema
 
+pytestmark = pytest.mark.core
+
 SAVED = {file.name.removesuffix(".tar.gz"): file for file in sorted(RELEASES.glob("*.tar.gz"))}
+opens_a_state = pytest.mark.own_process("A server is started on the state that an earlier version saved.")
 each_release = pytest.mark.parametrize("file", SAVED.values(), ids=SAVED)
 
 
@@ -64,16 +69,28 @@ def test_released_migrations_are_unchanged(file: Path) -> None:
     assert released.items() <= hash_migrations().items()
 
 
-@each_release
-async def test_an_upgraded_database_has_the_schema_of_a_new_one(file: Path, tmp_path: Path) -> None:
-    load_state(file, tmp_path)
-    conninfo = embedded_postgres.start_or_join(tmp_path / "postgres")
-    try:
-        async with Postgres(conninfo):
-            upgraded = describe_schema(conninfo)
-    finally:
-        embedded_postgres.stop(tmp_path / "postgres")
-    assert list_lines(SCHEMA.read_text()) <= list_lines(upgraded), "Mem0 adds tables of its own"
+@pytest.mark.parametrize("version", SAVED)
+def test_an_export_is_imported(client: ApiClient, version: str) -> None:
+    uid = f"ana-of-{version.replace('.', '-')}"
+    export = (RELEASES / f"{version}.export.zip").read_bytes()
+    assert client.http.post(f"/people/{uid}/import", files={"file": export}).raise_for_status().json()["files"] == 1
+    client.wait_for_projections()
+
+    known = client.list_preferences(uid)
+    assert {"dealbreaker peanuts", "like hiking"} <= set(known)
+    assert "like opera" not in known
+    assert "blue pot" in client.ask(uid, "Where is the spare key?")["answer"]
+
+
+@pytest.mark.filterwarnings("ignore:.*did not understand all")
+@pytest.mark.parametrize("version", SAVED)
+def test_a_saved_twin_is_loaded(version: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    ana = Twin.load(RELEASES / f"{version}.twin")
+
+    quotes = {entry.quote for entry in ana.profile.current}
+    assert quotes == {"I am allergic to peanuts.", "I love hiking.", "I like pizza."}
+    assert "blue pot" in ana.ask("Where is the spare key?").text
 
 
 def list_lines(schema: str) -> set[str]:
@@ -155,12 +172,16 @@ async def test_a_summary_of_0_6_0_keeps_its_latest_closing(postgres_folder: Path
     assert listed.closing == closed.event.summary.closing
 
 
+@opens_a_state
 @each_release
-def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path, llm_endpoint: ScriptedEndpoint) -> None:
+def test_a_project_continues_on_the_upgraded_schema(file: Path, tmp_path: Path, llm_endpoint: ScriptedEndpoint) -> None:
     release = read_release(file)
     load_state(file, tmp_path)
     settings = SETTINGS | llm_endpoint.environment
     with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
+        upgraded = describe_schema(embedded_postgres.start_or_join(tmp_path / "postgres"))
+        assert list_lines(SCHEMA.read_text()) <= list_lines(upgraded), "Mem0 adds tables of its own"
+
         observed = observe(client, {"closed": release.rooms["closed"]})
         assert observed.items() <= release.observed.items()
         assert observed["closed"] == ["closed", "pizza"]
@@ -222,6 +243,7 @@ def list_states(client: ApiClient, title: str) -> list[tuple[str, str]]:
     return sorted((text, state) for found, text, state in map_lines(read_plan(client)).values() if found == title)
 
 
+@opens_a_state
 def test_the_plan_of_0_6_0_stands_as_it_stood(club: tuple[RunningServer, ApiClient]) -> None:
     server, client = club
     release = read_release(plans.STATE)
@@ -246,6 +268,7 @@ def test_the_plan_of_0_6_0_stands_as_it_stood(club: tuple[RunningServer, ApiClie
     assert (valid["Concert? Ana sees to the piano."], valid["Concert? Ben sees to the posters."]) == (True, False)
 
 
+@opens_a_state
 def test_an_upgraded_twin_knows_what_holds_for_it_and_gets_no_news(club: tuple[RunningServer, ApiClient]) -> None:
     server, _ = club
     booked = {event.booking.room: event.booking for event in stores.read_events(server, BEN, TimeBooked)}
@@ -268,6 +291,7 @@ def test_an_upgraded_twin_knows_what_holds_for_it_and_gets_no_news(club: tuple[R
         assert told.fetchall() == [(ANA, "task_due")], "the reminder of 0.6.0"
 
 
+@opens_a_state
 def test_a_poll_whose_deadline_passed_meanwhile_keeps_its_votes(
     club: tuple[RunningServer, ApiClient],
 ) -> None:
@@ -280,6 +304,7 @@ def test_a_poll_whose_deadline_passed_meanwhile_keeps_its_votes(
     wait_for(lambda: client.room(room)["status"] == "closed", "his vote and Ana's saved one close the room")
 
 
+@opens_a_state
 def test_a_room_that_was_open_again_replaces_its_earlier_decision(club: tuple[RunningServer, ApiClient]) -> None:
     _, client = club
     rooms = read_release(plans.STATE).rooms
@@ -292,14 +317,15 @@ def test_a_room_that_was_open_again_replaces_its_earlier_decision(club: tuple[Ru
     assert list_states(client, "Motto?") == [("Our motto is joy.", "ended"), ("Our motto is joy.", "holds")]
 
 
+@pytest.mark.own_process("It backs up a Postgres that has an older schema, and restores that.")
 def test_a_backup_from_before_0_6_0_is_refused(tmp_path: Path) -> None:
     old, new, backup = tmp_path / "old", tmp_path / "new", str(tmp_path / "backup.tar.gz")
     try:
         with psycopg.connect(embedded_postgres.start_or_join(old / "postgres")) as connection:
             connection.execute("CREATE TABLE migration AS SELECT '0040_chat_bot.sql' AS name")
-        run_command(old, "backup", backup).check_returncode()
+        assert run_on_state(old, "backup", backup)[0] == 0
     finally:
         embedded_postgres.stop(old / "postgres")
 
-    assert "restore that with 0.6.0" in run_command(new, "restore", backup).stderr
+    assert "restore that with 0.6.0" in run_on_state(new, "restore", backup)[1]
     assert not new.exists()

@@ -5,6 +5,7 @@ import asyncio
 import tempfile
 from pathlib import Path
 
+from parley import Twin
 from parley.testing import ScriptedEndpoint
 from parley.testing.server import running_server
 from parley.testing.waiting import wait_for
@@ -74,7 +75,7 @@ def open_debate(client: ApiClient) -> str:
     return room
 
 
-def save_release(file: Path) -> None:
+def save_release(version: str) -> None:
     events = [*asyncio.run(list_room_events()), *list_twin_events(), *list_project_events()]
     with tempfile.TemporaryDirectory() as folder, ScriptedEndpoint() as llm:
         settings = SETTINGS | llm.environment
@@ -82,6 +83,7 @@ def save_release(file: Path) -> None:
             rooms = fill_server(client)
             debate = open_debate(client)
             observed = observe(client, rooms)
+            export = client.http.get(f"/people/{ANA}/export").raise_for_status().content
         release = Release(
             rooms=rooms,
             debate=debate,
@@ -89,10 +91,21 @@ def save_release(file: Path) -> None:
             migrations=hash_migrations(),
             events=[event.model_dump(mode="json") for event in events],
         )
-        save_state(Path(folder), release, file)
+        save_state(Path(folder), release, RELEASES / f"{version}.tar.gz")
+    (RELEASES / f"{version}.export.zip").write_bytes(export)
+
+
+def save_twin(version: str) -> None:
+    """Save a twin of the library that has read notes, chatted, and forgotten a liking."""
+    ana = Twin("Ana", "I am allergic to peanuts. I love hiking. I love opera.", "The spare key is under the blue pot.")
+    ana.ask("I like pizza.")
+    ana.ask("Forget that I love opera.")
+    ana.save(RELEASES / f"{version}.twin")
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("version", help="as in pyproject.toml")
-    save_release(RELEASES / f"{parser.parse_args().version}.tar.gz")
+    version = parser.parse_args().version
+    save_release(version)
+    save_twin(version)
