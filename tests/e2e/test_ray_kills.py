@@ -126,7 +126,7 @@ def test_an_import_whose_task_is_killed_resumes_and_stores_everything_once(
     assert [file["state"] for file in api.wait_for_upload(upload)] == ["ingested"] * len(hobbies)
     assert list_stored() == list(hobbies)
     assert [api.list_preferences(BEN).count(f"like {hobby}") for hobby in hobbies] == [1] * len(hobbies)
-    assert api.api.get_jobs().dead_letters == 0
+    assert api.api.get_jobs().dead_letters == []
 
 
 def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiClient, collector: HttpServer) -> None:
