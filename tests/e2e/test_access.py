@@ -17,6 +17,8 @@ from tests.e2e.agent_protocols import assert_agents_are_refused, make_user_messa
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options
 from tests.openapi import list_operations
 
+pytestmark = pytest.mark.core
+
 type SignedIn = Callable[..., ApiClient]
 
 ANA = "ana-club"

@@ -12,6 +12,8 @@ from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, assert_problem, get_winner
 from tests.mail import MailServer, find_link, read_text
 
+pytestmark = pytest.mark.core
+
 type SignIn = Callable[..., ApiClient]
 
 

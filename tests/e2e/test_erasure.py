@@ -13,6 +13,8 @@ from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, RunningServer, ru
 from parley.testing.waiting import wait_for
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir
+from tests.e2e.commands import run_on_state
+from tests.e2e.forms import create_group, like
 from tests.e2e.server import (
     ApiClient,
     assert_accepted,
@@ -25,6 +27,11 @@ from tests.e2e.server import (
 from tests.e2e.stores import damage_events, disable_compression, events, facts, flush_tables, read_events
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import search_files
+
+pytestmark = [
+    pytest.mark.core,
+    pytest.mark.own_process("The tests search all files of their server, which rewrites them after each erasure."),
+]
 
 PAGE = (
     b"<html><title>Me</title><body><article><p>I love zymurgy. It is what I do on every weekend.</p></article></html>"
@@ -127,6 +134,7 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     assert owner.list_preferences(her) == ["like tea"]
 
 
+@pytest.mark.slow
 def test_provisional_result_is_firm_once_recounted_without_an_erased_person(owner: ApiClient) -> None:
     notes = {"ulla": "I love stew.", "veit": "I love stew.", "xaver": "I am allergic to peanuts."}
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
@@ -253,7 +261,7 @@ def decide_chores(owner: ApiClient, project: str, people: list[str], question: s
     return room
 
 
-@pytest.mark.parametrize("has_left", [False, True])
+@pytest.mark.parametrize("has_left", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_erased_person_is_in_no_plan_or_booking_even_of_a_deleted_room(
     owner: ApiClient, isolated: RunningServer, *, has_left: bool
 ) -> None:
@@ -350,12 +358,13 @@ def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
     assert "love minestrone" not in owner.http.get(f"/rooms/{room['room_id']}/events").text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "field"), [("opened", "config.seed"), ("result", "result.outcome")])
 def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
     owner: ApiClient, isolated: RunningServer, kind: str, field: str
 ) -> None:
     project = f"club-{kind}"
-    ana, ben, cleo = owner.create_group(project, {f"{x}-{kind}": {"a.md": "I love golf."} for x in "abc"})
+    ana, ben, cleo = create_group(owner, project, {f"{x}-{kind}": [like("golf")] for x in "abc"})
     lists = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
     damaged = owner.decide(project, "Which sport?", [ana, ben], lists=lists)["room_id"]
     owner.wait_for_projections()
@@ -375,6 +384,7 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
     owner.http.delete(f"/people/{ben}").raise_for_status()
 
 
+@pytest.mark.slow
 def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: RunningServer, tmp_path: Path) -> None:
     lea, max = owner.create_group(
         "trip", {"lea": {"lea.md": "I love hiking. My boots are in the attic."}, "max": {}}, opted_in=True
@@ -396,10 +406,10 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     key = x25519.Identity.generate()
     (tmp_path / "key.txt").write_text(str(key))
 
-    assert run_command(isolated.state, "backup", file, "--recipient", str(key.to_public())).returncode == 0
+    assert run_on_state(isolated.state, "backup", file, "--recipient", str(key.to_public()))[0] == 0
     assert sorted(path.name for path in tmp_path.iterdir()) == ["key.txt", "parley.tar.gz.age"]
-    assert "is not empty" in run_command(isolated.state, "restore", file).stderr
-    assert "is encrypted" in run_command(state, "restore", file).stderr
+    assert "is not empty" in run_on_state(isolated.state, "restore", file)[1]
+    assert "is encrypted" in run_on_state(state, "restore", file)[1]
     restored = run_command(state, "restore", file, "--identity", str(tmp_path / "key.txt"))
     assert "Restored" in restored.stdout, restored.stderr
 

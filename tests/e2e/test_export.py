@@ -8,6 +8,8 @@ import pytest
 from tests.e2e.server import ApiClient, assert_problem, summarise_entry
 from tests.e2e.twin_exports import fetch_export, post_import
 
+pytestmark = pytest.mark.core
+
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
 

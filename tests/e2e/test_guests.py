@@ -21,6 +21,7 @@ def choir(server: RunningServer) -> Iterator[Choir]:
         yield choir
 
 
+@pytest.mark.core
 def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     rule = {"text": "At most €50, because of the lawsuit.", "value": {"type": "budget", "limit": {"amount": 50}}}
     for note in (rule, {"text": "The next piece, Bach or Verdi, is paid from the inheritance."}):
@@ -58,6 +59,7 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
         assert [response for response in seen if secret in str(response)] == [], secret
 
 
+@pytest.mark.core
 async def test_guests_and_members_cannot_question_each_others_twins_until_they_join(choir: Choir) -> None:
     choir.join("gus", choir.make_link(choir.ask())).raise_for_status()
     ana = choir.uid("ana")
@@ -229,6 +231,7 @@ def test_a_guests_confided_veto_counts_unnamed_until_they_are_told_otherwise(cho
     assert choir.read(room)["winner"] == "Mussels"
 
 
+@pytest.mark.core
 def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
     room = choir.ask()
     gus = choir["gus"]

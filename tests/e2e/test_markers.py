@@ -13,6 +13,11 @@ from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 from tests.raw_files import search_files
 
+pytestmark = [
+    pytest.mark.core,
+    pytest.mark.own_process("Its server has an LLM that repeats its prompts, and the tests search its files."),
+]
+
 DIARY = """\
 I love sushi with zqxsaid, because of zqxcause.
 
@@ -119,6 +124,7 @@ def test_others_get_only_group_wordings_and_only_until_those_are_restricted(dine
     assert diners.find_shown("ben", room) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
 def test_a_withdrawn_post_leaves_the_export_and_the_reasons_of_others(diners: Diners, mode: str) -> None:
     diners["ana"].api.change_disclosure(diners.uid("ana"), diners.id, mode=mode)
@@ -129,7 +135,9 @@ def test_a_withdrawn_post_leaves_the_export_and_the_reasons_of_others(diners: Di
     assert diners.find_shown("ben", room) == {}
 
 
-@pytest.mark.parametrize("terms", [{"wait_for_people": True}, {"admits_guests": True}], ids=str)
+@pytest.mark.parametrize(
+    "terms", [{"wait_for_people": True}, pytest.param({"admits_guests": True}, marks=pytest.mark.slow)], ids=str
+)
 def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bool]) -> None:
     ana = diners["ana"]
     diners.upload("ana", "I love sushi.")
@@ -149,7 +157,9 @@ def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bo
     assert PROSE in str(diners["gus"].room(room)["conversation"])
 
 
-@pytest.mark.parametrize("erased", ["file", "post", "note", "person"])
+@pytest.mark.parametrize(
+    "erased", [*(pytest.param(what, marks=pytest.mark.slow) for what in ("file", "post", "note")), "person"]
+)
 def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_can_be_read(diners: Diners, erased: str) -> None:
     ana = diners["ana"]
     uid = diners.uid("ana")

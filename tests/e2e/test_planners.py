@@ -15,6 +15,8 @@ from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.mcp_client import call_tool, connect_mcp
 from tests.e2e.server import ApiClient, assert_problem, make_options
 
+pytestmark = pytest.mark.core
+
 DINNER = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
 QUESTION = "What do you love?"
 

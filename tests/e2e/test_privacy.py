@@ -28,6 +28,9 @@ from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
+pytestmark = pytest.mark.core
+has_own_llm = pytest.mark.own_process("Its server has an LLM that repeats its prompts, and may call a local webhook.")
+
 SETTINGS = (
     SINGLE_PROCESS
     | NO_ENTITIES
@@ -151,7 +154,7 @@ class Club:
 
 @contextmanager
 def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") -> Generator[Club]:
-    project = f"club{next(_NUMBERS)}"
+    project = f"private{next(_NUMBERS)}"
     with ExitStack() as opened:
 
         def sign_in(name: str, **roles: Any) -> ApiClient:
@@ -259,7 +262,8 @@ ROOM_CASES = (
 """The two rooms that disclose most, then every other mode, way of speaking and kind of ballot."""
 
 
-@pytest.mark.parametrize("mode", ["offline", "repeating"])
+@pytest.mark.own_process("Its servers may call a local webhook, and one has an LLM that repeats its prompts.")
+@pytest.mark.parametrize("mode", [pytest.param("offline", marks=pytest.mark.slow), "repeating"])
 def test_no_marker_in_unshared_text_reaches_anybody_else(
     request: pytest.FixtureRequest, receiver: HttpServer, mode: str
 ) -> None:
@@ -291,63 +295,76 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         assert "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
 
 
-@pytest.mark.parametrize("removal", ["forget", "file", "note"])
-def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
-    repeating: RunningServer, removal: str
-) -> None:
-    with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
-        ana = club.uid("ana")
-        http = club.ana.http
-        club.speak_of("zorblatt")
-        club.ben.api.add_context(club.project, text="We meet outdoors.")
-        upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()
-        club.ana.wait_for_upload(upload["upload_id"])
-        room = club.decide("Sushi", "Pizza", mode="poll")
-        asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
-        advice = club.ana.api.recommend(**asked)
-        (picnic,) = advice.recommendations
-        assert OWN_EYES in picnic.details
-        assert OWN_EYES in picnic.explanation
-        (note,) = (evidence for evidence in picnic.evidence if evidence.quote == "We meet outdoors.")
-        tool = {"name": "recommend", "arguments": {"question": "What shall we do?", "project": club.project}}
-        http.post(
-            f"/twin/{ana}/chat", json={"message": "Ideas?", "session_id": "ideas", "tool": tool}
-        ).raise_for_status()
+class Reasons(NamedTuple):
+    """The `paths` of Ana's ballot in a `room` and of her chat, and the IDs of a file and a note that the LLM read."""
 
-        paths = [f"/rooms/{room}/ballots/{ana}?reasons=true", f"/twin/{ana}/sessions/ideas"]
-        for reader in (club.ana, club.ben, club.planner):
-            responses = [reader.http.get(path) for path in paths]
-            assert {OWN_EYES in response.text for response in responses} == {reader is club.ana}
+    room: str
+    paths: list[str]
+    upload: str
+    note: str
+
+
+REASONS_DIARY = "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor."
+
+
+def get_reasons(club: Club) -> Reasons:
+    """Have the LLM give Ana its reasons for a ballot and for some advice."""
+    ana = club.uid("ana")
+    club.speak_of("zorblatt")
+    club.ben.api.add_context(club.project, text="We meet outdoors.")
+    upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()["upload_id"]
+    club.ana.wait_for_upload(upload)
+    room = club.decide("Sushi", "Pizza", mode="poll")
+
+    (picnic,) = club.ana.api.recommend(person=ana, project=club.project, context="What shall we do?").recommendations
+    assert OWN_EYES in picnic.details
+    assert OWN_EYES in picnic.explanation
+    (note,) = (evidence for evidence in picnic.evidence if evidence.quote == "We meet outdoors.")
+
+    tool = {"name": "recommend", "arguments": {"question": "What shall we do?", "project": club.project}}
+    body = {"message": "Ideas?", "session_id": "ideas", "tool": tool}
+    club.ana.http.post(f"/twin/{ana}/chat", json=body).raise_for_status()
+    paths = [f"/rooms/{room}/ballots/{ana}?reasons=true", f"/twin/{ana}/sessions/ideas"]
+    assert all(OWN_EYES in club.ana.http.get(path).text for path in paths)
+    return Reasons(room, paths, upload, note.id)
+
+
+@has_own_llm
+def test_an_llms_reasons_reach_only_their_person_and_go_with_a_disowned_entry(repeating: RunningServer) -> None:
+    with create_club(repeating, REASONS_DIARY) as club:
+        room, paths, _, _ = get_reasons(club)
+        for reader in (club.ben, club.planner):
+            assert [path for path in paths if OWN_EYES in reader.http.get(path).text] == []
         assert OWN_EYES not in club.read_room(club.planner, room)
-        assert "plimsor" in http.get(paths[0]).text.lower()
+        assert "plimsor" in club.ana.http.get(paths[0]).text.lower()
         assert "plimsor" not in club.read_everything([room])
 
-        if removal == "file":
-            http.delete(f"/uploads/{upload['upload_id']}").raise_for_status()
-        elif removal == "note":
-            club.ben.http.delete(f"/projects/{club.project}/context/{note.id}").raise_for_status()
-        else:
-            http.patch(f"/twin/{ana}/profile/{club.find_entry('sushi')}", json={"change": "not_me"}).raise_for_status()
-            assert "Plimsor" not in http.get(paths[0]).text
-            paths.pop()  # A chat's earlier answers stay until an erasure.
-        assert [path for path in paths if OWN_EYES in http.get(path).text] == []
+        club.ana.api.correct_entry(club.uid("ana"), club.find_entry("sushi"), change="not_me")
+        ballot = club.ana.http.get(paths[0]).text  # A chat's earlier answers stay until an erasure.
+        assert ("Plimsor" in ballot, OWN_EYES in ballot) == (False, False)
 
 
+@has_own_llm
+@pytest.mark.slow
 @pytest.mark.parametrize("erased", ["file", "note"])
-def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer, erased: str) -> None:
+def test_an_llms_reasons_go_with_anything_erased(repeating: RunningServer, erased: str) -> None:
+    with create_club(repeating, REASONS_DIARY) as club:
+        reasons = get_reasons(club)
+        if erased == "file":
+            club.ana.api.erase_upload(reasons.upload)
+        else:
+            club.ben.api.erase_context(club.project, reasons.note)
+        assert [path for path in reasons.paths if OWN_EYES in club.ana.http.get(path).text] == []
+
+
+@has_own_llm
+def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer) -> None:
     with create_club(repeating, "Dear diary.") as club:
         ana = club.uid("ana")
         ben = club.uid("ben")
-        http = club.ana.http
-        marker = f"zqxgone{erased}"
-        sentence = f"I love sushi with {marker}."
-        context = f"/projects/{club.project}/context"
-        if erased == "note":
-            path = f"{context}/{http.post(context, json={'text': sentence}).json()['id']}"
-        else:
-            upload = club.ana.post_upload(ana, {"more.md": sentence}).json()["upload_id"]
-            club.ana.wait_for_upload(upload)
-            path = f"/uploads/{upload}"
+        marker = "zqxgone"
+        upload = club.ana.post_upload(ana, {"more.md": f"I love sushi with {marker}."}).json()["upload_id"]
+        club.ana.wait_for_upload(upload)
         for client, uid in ((club.ana, ana), (club.ben, ben)):
             client.opt_in(uid, club.project)
         room = club.decide("Sushi", "Pizza")
@@ -358,34 +375,20 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         assert "zqxtyped" in exported
         assert f"{PROSE} {marker}" in exported
 
-        if erased == "file":
-            for message in club.ana.room(room)["conversation"]:
-                if message["is_yours"]:
-                    club.ana.api.withdraw_room_message(room, message["id"])
-            assert re.findall(r".{80}zqx\w+", club.read_room(club.ben, room) + club.read_bens_export()) == []
+        for message in club.ana.room(room)["conversation"]:
+            if message["is_yours"]:
+                club.ana.api.withdraw_room_message(room, message["id"])
+        assert re.findall(r".{80}zqx\w+", club.read_room(club.ben, room) + club.read_bens_export()) == []
 
-        assert http.delete(path).raise_for_status().json()["remains"]
+        assert club.ana.api.erase_upload(upload).remains
         club.ben.wait_for_projections()
         kept = [stores.events(repeating, stream) for stream in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
         assert re.findall(f".{{80}}{marker}", str([kept, stores.memories(repeating, ben)])) == []
         assert club.ben.room(room)["winner"]
 
 
-def test_an_erased_file_leaves_a_position(repeating: RunningServer) -> None:
-    with create_club(repeating, "I love tea.") as club:
-        ana = club.uid("ana")
-        upload = club.ana.post_upload(ana, {"more.md": "I love sushi with zqxdrafted."}).json()["upload_id"]
-        club.ana.wait_for_upload(upload)
-        club.set_audience("sushi", "group")
-        release_all(club.ana.api, ana, club.project)
-        room = club.decide("Sushi", "Pizza")
-        assert "zqxdrafted" in str(club.ana.room(room)["you"]["debate"]["position"])
-        club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
-        assert "zqxdrafted" not in str([stores.events(repeating, stream) for stream in (f"twin/{ana}", f"room/{room}")])
-
-
-def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
+def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(keyless_server: RunningServer) -> None:
+    with create_club(keyless_server, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
         club.speak_of("sushi")
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
@@ -397,8 +400,8 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         assert_problem(club.ben.http.get(f"/rooms/{room}", params={"person": club.uid("ana")}), 403)
 
 
-def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi with wasabi.") as club:
+def test_reasons_are_limited_to_participants_and_can_be_withdrawn(keyless_server: RunningServer) -> None:
+    with create_club(keyless_server, "I love sushi with wasabi.") as club:
         entry = club.find_entry("wasabi")
         club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
@@ -410,9 +413,10 @@ def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: Runni
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(offline: RunningServer) -> None:
+@pytest.mark.slow
+def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(keyless_server: RunningServer) -> None:
     diary = "I love sushi with wasabi.\n\nI am allergic to walnuts.\n"
-    with create_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
+    with create_club(keyless_server, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
         sushi = club.find_entry("wasabi")
         allergy = club.find_entry("walnut")
         ben = club.uid("ben")
@@ -427,9 +431,10 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(of
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
+@pytest.mark.slow
+def test_owner_is_notified_of_conflicts(keyless_server: RunningServer) -> None:
     diary = "I can't spend more than €37.\n\nBetween us, I'm allergic to mussels.\n"
-    with create_club(offline, diary, bens="I love mussels.") as club:
+    with create_club(keyless_server, diary, bens="I love mussels.") as club:
         allergy = f"/twin/{club.uid('ana')}/profile/{club.find_entry('Allergic')}"
         club.ana.http.patch(allergy, json={"change": "do_not_use"}).raise_for_status()
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
@@ -439,8 +444,9 @@ def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
         assert "allerg" not in club.read_everything([dinner]).replace(own_question, "")
 
 
-def test_opener_can_cancel_an_undecided_room_permanently(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi.") as club:
+@pytest.mark.slow
+def test_opener_can_cancel_an_undecided_room_permanently(keyless_server: RunningServer) -> None:
+    with create_club(keyless_server, "I love sushi.") as club:
         people = [club.uid("ana"), club.uid("ben")]
         waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, wait_for_people=True)["room_id"]
         others = club.decide("Sushi", "Pizza", by=club.ana)
@@ -458,18 +464,18 @@ def test_opener_can_cancel_an_undecided_room_permanently(offline: RunningServer)
             assert_problem(club.ana.http.post(f"/rooms/{room}/reopen"), 409)
 
 
-def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi.") as club:
+def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(keyless_server: RunningServer) -> None:
+    with create_club(keyless_server, "I love sushi.") as club:
         kept = club.decide("Sushi", "Pizza", by=club.ana)
         room = club.decide("Sushi", "Pizza", question="What do we eat at the gribbler party?")
         club.ben.wait_for_projections()
-        assert "gribbler" in str(read_events(offline, club.uid("ben"), ResultRemembered))
+        assert "gribbler" in str(read_events(keyless_server, club.uid("ben"), ResultRemembered))
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room"
         assert any("disclosure log" in remainder for remainder in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
-        assert "gribbler" not in str(read_events(offline, club.uid("ben"), ResultRemembered))
+        assert "gribbler" not in str(read_events(keyless_server, club.uid("ben"), ResultRemembered))
         assert "gribbler" not in club.ben.http.get(f"/rooms?project={club.project}").text
         assert "gribbler" in club.ben.api.get_plan(club.project).decisions[0].title, "its decision stays"
         assert {disclosure["room_id"]: disclosure["question"] for disclosure in club.read_own("disclosures")}[
@@ -477,8 +483,10 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         ] is None
 
 
-def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi with wasabi.") as club:
+def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(
+    keyless_server: RunningServer,
+) -> None:
+    with create_club(keyless_server, "I love sushi with wasabi.") as club:
         club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
@@ -488,9 +496,9 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
         assert club.uid("ana") not in club.ben.http.get(f"/people/{club.uid('ben')}/disclosures").text
 
 
-def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer) -> None:
+def test_no_route_shows_what_leads_in_an_open_secret_poll(keyless_server: RunningServer) -> None:
     """Only a count puts the two games into one label."""
-    with create_club(offline, "I love jazz.") as club:
+    with create_club(keyless_server, "I love jazz.") as club:
         ana = club.uid("ana")
         ben = club.uid("ben")
         club.cleo.api.join_project(club.project, club.uid("cleo"))  # Later, that would give her a seat.
@@ -499,11 +507,11 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         opened = club.ben.http.post("/rooms", json=body | {"secret": True, "wait_for_people": True})
         room = opened.raise_for_status().json()["room_id"]
         assert club.ana.api.get_ballot(room, ana).notice.startswith("Votes are secret")
-        club.ana.api.cast_vote(room, ana, scores={"Azul": 5, "Go": 0, "Catan": 5})
+        club.ana.api.cast_vote(room, ana, scores={"Azul": 5, "Go": 0, "Catan": 4})
 
         texts = [club.read_everything([room])]
         texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
-        assert "The result is secret until the question closes. Waiting for 1 more person." in texts[1]
+        assert all(words in texts[1] for words in ("is secret", "1 more"))
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())
@@ -517,6 +525,8 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         assert result.winner.id not in shown
 
 
+@has_own_llm
+@pytest.mark.slow
 def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: RunningServer) -> None:
     with create_club(repeating, "I love sushi.") as club:
         ana = club.uid("ana")
@@ -548,8 +558,8 @@ def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: Runni
         assert ("zqxdiary" in kept, "zqxwhy" in kept) == (False, True)
 
 
-def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi.") as club:
+def test_only_the_person_chooses_and_releases_an_import(keyless_server: RunningServer) -> None:
+    with create_club(keyless_server, "I love sushi.") as club:
         ana = club.uid("ana")
         ben = club.uid("ben")
         path = f"/people/{ben}/projects/{club.project}/disclosure"

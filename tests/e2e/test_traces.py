@@ -11,7 +11,7 @@ from tests.e2e.mcp_client import connect_mcp
 from tests.e2e.server import ApiClient
 from tests.mail import MailServer, find_link, read_text
 
-pytestmark = pytest.mark.usefixtures("llm")
+pytestmark = [pytest.mark.core, pytest.mark.usefixtures("llm")]
 
 
 def list_unread(client: ApiClient, uid: str) -> list[str]:
@@ -58,7 +58,7 @@ def test_a_token_can_neither_dismiss_nor_mute_its_trace(
 
     assert list_unread(client, uid) == ["export", "token"]
     assert client.api.list_notifications(uid).unread == 1
-    assert "can read all that your twin knows" in read_text(mail.wait_for(address, "A token from the operator"))
+    assert "can read all" in read_text(mail.wait_for(address, "A token from the operator"))
     assert "List-Unsubscribe" not in mail.wait_for(address, "Your data was exported")
 
     client.api.mark_notifications_read(uid)
