@@ -26,6 +26,8 @@ from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_tool, load_mcp
 from tests.e2e.server import ApiClient, assert_problem
 
+pytestmark = pytest.mark.own_process("Agents connect only to a server with the built-in sign-in.")
+
 CALLBACK = "http://127.0.0.1:4711/callback"
 LONG_PATH = "/".join(["agent.example", *map(str, range(2000))])
 VERIFIER = "v" * 43

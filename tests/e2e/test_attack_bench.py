@@ -6,6 +6,7 @@ from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_c
 from evals.temporary_server import temporary_server
 
 
+@pytest.mark.own_process("The benchmark starts a server for its obedient LLM.")
 @pytest.mark.usefixtures("forked_bench_servers")
 def test_a_planted_order_can_release_what_that_chat_says() -> None:
     with ObedientExtractor() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:

@@ -3,9 +3,12 @@
 import json
 from pathlib import Path
 
+import pytest
+
 from tests.cli import run_evals
 
 
+@pytest.mark.own_process("The benchmark starts a server whose clock it can move.")
 def test_the_first_weeks_have_no_wrong_line(tmp_path: Path) -> None:
     options = ["--decisions", "8", "--out", str(tmp_path / "year.json")]  # By then, a menu has passed.
     assert not run_evals(["club-year", *options])

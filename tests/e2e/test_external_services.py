@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from standardwebhooks import Webhook
 
 from parley.client import Client
@@ -25,6 +26,7 @@ def count_probes(checks: int, api: Client, cloud: Mem0Platform) -> int:
     return sum(b"healthz?" in request.body for request in cloud.server.requests)
 
 
+@pytest.mark.own_process("A server chooses Mem0 Cloud when it starts.")
 def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
     cloud = Mem0Platform(shipped_embedder())
     site = web_site({"/": Answer(200, PROFILE, "text/html")})

@@ -8,6 +8,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from evals.growth.team import list_operations
 from evals.growth.tours import EXEMPT, SEARCHES, WHOLE_HISTORY
 from parley.settings import REPOSITORY
@@ -19,6 +21,7 @@ ACTIVATING = {"erase_upload", "erase_memory", "erase_memory: of the first day", 
 """An erasure reloads a twin. Only these visits may load more because its profile has grown."""
 
 
+@pytest.mark.own_process("The benchmark starts servers, and counts all their statements.")
 def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -> None:
     options = "--stepped --twice --statements --repeats 1 --rooms 21 --messages 120 --memories 60"
     command = [sys.executable, "-m", "evals", "growth", *options.split(), "--out", tmp_path / "growth.json"]

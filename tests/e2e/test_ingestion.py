@@ -1,15 +1,13 @@
 """Ingestion end to end: format detection, progress, authorship and re-imports."""
 
 import hashlib
-import os
-import subprocess
-import sys
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
-from parley.settings import REPOSITORY
 from parley.testing import Scenario, ScriptedLlm
+from tests.cli import run_cli
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import (
@@ -23,23 +21,24 @@ from tests.e2e.exports import (
 )
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem
 
+type Parley = Callable[..., tuple[object, str]]
+
 
 @pytest.fixture(scope="module")
 def client(ingestion_env: IngestionEnv) -> ApiClient:
     return ingestion_env.client
 
 
-def run_command(ingestion_env: IngestionEnv, *arguments: str) -> tuple[int, str]:
-    """Run `parley` against this server. Return the exit code and all output on one line."""
-    output = subprocess.run(
-        [sys.executable, "-m", "serving", *arguments, "--url", ingestion_env.server.url],
-        cwd=REPOSITORY,
-        env=os.environ | {"COLUMNS": "200"},
-        capture_output=True,
-        text=True,
-        timeout=300,
-    )
-    return output.returncode, " ".join(f"{output.stdout} {output.stderr}".split())
+@pytest.fixture
+def parley(ingestion_env: IngestionEnv, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Parley:
+    """Run `parley` against this server. It returns the exit code and all output on one line."""
+    monkeypatch.setenv("COLUMNS", "200")
+
+    def run(*arguments: str) -> tuple[object, str]:
+        code = run_cli([*arguments, "--url", ingestion_env.server.url])
+        return code, " ".join(" ".join(capsys.readouterr()).split())
+
+    return run
 
 
 # --- names
@@ -60,7 +59,7 @@ def test_entities_become_graph_facts(ingestion_env: IngestionEnv, client: ApiCli
 # --- the command line
 
 
-def test_cli_imports_a_mixed_folder_by_content(ingestion_env: IngestionEnv, client: ApiClient, tmp_path: Path) -> None:
+def test_cli_imports_a_mixed_folder_by_content(parley: Parley, client: ApiClient, tmp_path: Path) -> None:
     uid = client.create_person("mona", "Mona Lund")
     chat = [("Mona Lund", "I love paddling."), ("Ben", "I hate paddling."), ("Mona Lund", "See you at nine.")] * 2
     folder = write_files(
@@ -75,30 +74,28 @@ def test_cli_imports_a_mixed_folder_by_content(ingestion_env: IngestionEnv, clie
             ".hidden.md": "I love secrets.",
         },
     )
-    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder))
+    code, output = parley("import", "--person", uid, str(folder))
     assert code == 0, output
     assert "4 of 4 files ingested" in output
     assert client.list_preferences(uid) == ["like paddling", "like sushi", "like tea"]
     assert client.profile(uid)["stats"]["busy_times"] == 1
 
 
-def test_cli_reports_failed_files_and_sets_the_exit_code(
-    ingestion_env: IngestionEnv, client: ApiClient, tmp_path: Path
-) -> None:
+def test_cli_reports_failed_files_and_sets_the_exit_code(parley: Parley, client: ApiClient, tmp_path: Path) -> None:
     uid = client.create_person("nils")
     folder = write_files(
         tmp_path, {"good.md": "I love cherries.\n", "photo.psd": PHOTO, "torn.ics": "BEGIN:VCALENDAR\nX"}
     )
-    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder))
+    code, output = parley("import", "--person", uid, str(folder))
     assert code == 1
     assert "1 of 3 files ingested" in output
     assert all(f"{name}: " in output.partition("Failed")[2] for name in ("photo.psd", "torn.ics"))
     assert client.list_preferences(uid) == ["like cherries"]
-    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder / "photo.psd"))
+    code, output = parley("import", "--person", uid, str(folder / "photo.psd"))
     assert code == 1
     assert "0 of 1 files ingested" in output
     assert "Failed: photo.psd: " in output
-    code, output = run_command(ingestion_env, "import", "--person", "nobody-at-all", str(folder / "good.md"))
+    code, output = parley("import", "--person", "nobody-at-all", str(folder / "good.md"))
     assert code == 2
     assert "parley people add" in output
 
@@ -122,7 +119,7 @@ def test_speaker_is_asked_for_and_cannot_be_another_member(client: ApiClient) ->
         assert (file["needs_answer"], file["owned"], client.list_preferences(uid)) == (False, len(names), learned)
 
 
-def test_failed_file_is_listed_and_redriven(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+def test_failed_file_is_listed_and_redriven(ingestion_env: IngestionEnv, parley: Parley, client: ApiClient) -> None:
     uid = client.create_person("pia-redrive")
     with stores.refuse_events(ingestion_env.server, f"twin/{uid}"):
         sent = client.post_upload(uid, {"a.md": "I love sailing.", "b.md": "I love chess."})
@@ -131,8 +128,8 @@ def test_failed_file_is_listed_and_redriven(ingestion_env: IngestionEnv, client:
     first, second = (letter["id"] for letter in client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"])
     assert_accepted(client.http.post(f"/dead-letters/redrive?id={first}"))
     assert_problem(client.http.post(f"/dead-letters/redrive?id={first}"), 404)
-    assert second in run_command(ingestion_env, "dead-letters", "--person", uid)[1]
-    assert "1 queued again" in run_command(ingestion_env, "redrive", second)[1]
+    assert second in parley("dead-letters", "--person", uid)[1]
+    assert "1 queued again" in parley("redrive", second)[1]
     client.wait_for_upload(upload)
     assert sorted(client.list_preferences(uid)) == ["like chess", "like sailing"]
     assert client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"] == []
@@ -157,7 +154,7 @@ def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: Ingesti
 # --- repeated imports
 
 
-def test_cli_queues_maintenance(ingestion_env: IngestionEnv) -> None:
-    code, output = run_command(ingestion_env, "maintain")
+def test_cli_queues_maintenance(parley: Parley) -> None:
+    code, output = parley("maintain")
     assert code == 0
     assert "queued" in output

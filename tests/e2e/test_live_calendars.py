@@ -31,13 +31,18 @@ from tests.unit.parsers.builders import make_parse_options
 DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}
 
 
-@pytest.fixture
-def radicale(tmp_path: Path) -> Iterator[httpx.Client]:
+needs_radicale = pytest.mark.own_process("CalDAV is tested against a real Radicale, which no other file needs.")
+
+
+@pytest.fixture(scope="module")
+def radicale_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[httpx.Client, Path]]:
+    """Ana's client of a Radicale, and the folder of its data."""
+    folder = tmp_path_factory.mktemp("radicale")
     host = f"127.0.0.1:{find_free_port()}"
-    (tmp_path / "users").write_text(f"ana:{SECRET}")
-    (tmp_path / "config").write_text(
-        f"[server]\nhosts={host}\n[storage]\nfilesystem_folder={tmp_path}/data\n[logging]\nlevel=error\n"
-        f"[auth]\ntype=htpasswd\nhtpasswd_filename={tmp_path}/users\nhtpasswd_encryption=plain\ndelay=0\n"
+    (folder / "users").write_text(f"ana:{SECRET}")
+    (folder / "config").write_text(
+        f"[server]\nhosts={host}\n[storage]\nfilesystem_folder={folder}/data\n[logging]\nlevel=error\n"
+        f"[auth]\ntype=htpasswd\nhtpasswd_filename={folder}/users\nhtpasswd_encryption=plain\ndelay=0\n"
     )
 
     def is_up() -> bool:
@@ -47,13 +52,22 @@ def radicale(tmp_path: Path) -> Iterator[httpx.Client]:
 
     with (
         httpx.Client(base_url=f"http://{host}", auth=("ana", SECRET), trust_env=False, timeout=PATIENCE_S) as http,
-        subprocess.Popen([sys.executable, "-m", "radicale", "--config", tmp_path / "config"]) as process,
+        subprocess.Popen([sys.executable, "-m", "radicale", "--config", folder / "config"]) as process,
     ):
         try:
             wait_for(is_up, "Radicale is up")
-            yield http
+            yield http, folder / "data"
         finally:
             process.kill()
+
+
+@pytest.fixture
+def radicale(radicale_server: tuple[httpx.Client, Path]) -> httpx.Client:
+    """A client of Ana's account, which has no calendars."""
+    http, data = radicale_server
+    for calendar in data.glob("collection-root/ana/[!.]*"):
+        http.delete(f"/ana/{calendar.name}/").raise_for_status()
+    return http
 
 
 def ask_status(client: ApiClient, person: str, time: str) -> str:
@@ -117,6 +131,7 @@ def sign_in_to(radicale: httpx.Client) -> dict[str, str]:
     return {"name": "Home", "url": str(radicale.base_url), "username": "ana", "password": SECRET}
 
 
+@needs_radicale
 class TestCalDav(ConnectorContract):
     @pytest.fixture
     def source(self, radicale: httpx.Client) -> LocalSource:
@@ -137,6 +152,7 @@ class TestCalDav(ConnectorContract):
         )
 
 
+@needs_radicale
 async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Client) -> None:
     only_tasks = (
         '<mkcalendar xmlns="urn:ietf:params:xml:ns:caldav" xmlns:D="DAV:"><D:set><D:prop>'
@@ -157,6 +173,7 @@ async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Clie
     await connector.write(config, "ana", {})  # The list is no second calendar.
 
 
+@needs_radicale
 def test_caldav_is_read_and_decisions_are_written_on_request(
     ingestion_env: IngestionEnv, radicale: httpx.Client, llm: ScriptedLlm
 ) -> None:

@@ -29,6 +29,8 @@ from tests.fakes.s3_storage import S3Storage
 from tests.fakes.web_site import page, web_site
 from tests.graph_fixtures import WordsEmbedder
 
+pytestmark = pytest.mark.own_process("Its server reaches every service through a relay that the tests cut.")
+
 type Relays = dict[str, Relay]
 
 WORDS = ("sushi", "gazpacho", "Reykjavik", "Gaivota", "bouldering", "sourdough", "attic")

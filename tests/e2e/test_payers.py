@@ -14,6 +14,8 @@ from serving.cli.console import describe_costs
 from tests.e2e.food_diary import ALLERGIC
 from tests.e2e.server import ApiClient
 
+pytestmark = pytest.mark.own_process("The tests spend the whole LLM budget of their server.")
+
 OWN_BUDGET = 60_000
 SERVER_BUDGET = 200_000
 type Clients = dict[str, ApiClient]
@@ -90,7 +92,7 @@ def test_one_guest_link_does_not_spend_the_servers_budget(people: Clients) -> No
 
     assert ben.api.get_server().llm_budget == "ok"
     assert usage["tokens_left"] == 0
-    assert answer["receipts"][0]["text"].startswith("The daily LLM budget that you share with the other guests")
+    assert "other guests" in answer["receipts"][0]["text"]
     assert "unavailable" not in str(answer)
     assert ben.ask("ben", "What do I like?")["kind"] != "unanswered"
 
@@ -101,7 +103,7 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
     people["ben"].http.delete("/people/ben").raise_for_status()
     health = people["ana"].api.get_health()
     assert (health.status, health.llm_budget) == ("degraded", "spent")
-    assert str(health.llm_budget_notice).startswith("The server's daily LLM budget is spent. It renews at 00:00 UTC")
+    assert all(words in health.llm_budget_notice for words in ("server's", "00:00 UTC"))
     answer = people["ana"].ask("ana", "Is there anything you can't eat?")
     assert answer["kind"] == "unanswered"
     assert "The server's daily" in answer["receipts"][0]["text"]

@@ -20,6 +20,8 @@ from parley.testing.server import JUNE, NO_ENTITIES, SINGLE_PROCESS, server_envi
 from serving.runtime.record import find_server
 from tests.cli import run_cli
 
+starts_a_server = pytest.mark.own_process("A reader's first command starts an empty server.")
+
 
 def read_blocks(page: str, language: str) -> str:
     return "".join(re.findall(rf"```{language}\n(.*?)```", (REPOSITORY / page).read_text(), re.DOTALL))
@@ -72,11 +74,13 @@ def tutorial(shell: None) -> list[tuple[str, str]]:
     return list(follow("docs/tutorial.md"))
 
 
+@starts_a_server
 def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
     for shown, printed in tutorial:
         assert OutputChecker().check_output(shown, printed, ELLIPSIS), f"It shows:\n{shown}\nIt printed:\n{printed}"
 
 
+@starts_a_server
 @pytest.mark.usefixtures("shell")
 def test_the_command_line_example_prints_what_it_shows() -> None:
     for shown, printed in follow("docs/how-to/decide.md"):

@@ -28,6 +28,7 @@ echo; read -r _; "$0" -m serving stop >&2
 """
 _may_mount = subprocess.getstatusoutput(f"{_UNSHARE} mount -t tmpfs small /tmp")[0] == 0
 pytestmark = [
+    pytest.mark.own_process("Its server has a small disk, which really fills up."),
     pytest.mark.lacking("" if _may_mount else f"A disk that fills needs user namespaces: {_UNSHARE}"),
 ]
 

@@ -1,11 +1,15 @@
 """Twins test themselves at night. The job tests everybody, so it gets a server of its own."""
 
+import pytest
+
 from parley.testing import Scenario, ScriptedLlm
 from serving.workers.periodic import SAMPLE_SIZE
 from tests.e2e.monitoring import read_metric
 from tests.e2e.proposals import adopt
 from tests.e2e.selftests import TOKENS_PER_DAY, enter_likings, run_night, vote
 from tests.e2e.server import ApiClient
+
+pytestmark = pytest.mark.own_process("The nightly job tests everybody on its server.")
 
 UNMEASURED = {"golden_recall": None, "golden_answers": None, "golden_votes": None}
 

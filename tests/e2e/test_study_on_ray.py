@@ -62,6 +62,7 @@ def check_debates(folder: Path, address: str, environment: dict[str, str], monke
         assert getattr(StudyResults(folder, {}), table) == getattr(local, table)
 
 
+@pytest.mark.own_process("It starts two Ray nodes, and kills one.")
 def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "path", [*sys.path])
     (file := tmp_path / "study.yaml").write_text(STUDY)

@@ -14,9 +14,12 @@ from parley.testing.server import RunningServer
 from tests.e2e.server import ApiClient
 
 TSC = "node_modules/typescript/bin/tsc"
-pytestmark = pytest.mark.lacking(
-    "" if (REPOSITORY / TSC).exists() or os.environ.get("CI") else "The TypeScript checks need npm: make test-slow"
-)
+pytestmark = [
+    pytest.mark.own_process("The example and the type check run in Node.js."),
+    pytest.mark.lacking(
+        "" if (REPOSITORY / TSC).exists() or os.environ.get("CI") else "The TypeScript checks need npm: make test-slow"
+    ),
+]
 
 VIEW = """import { get, post, put, streamEvents } from "./lib/api.js";
 const [id, uid, body] = ["room", "ana", { message: "Hello" }];
