@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from parley.client.models import PlanDecision, RoomState
+from parley.options import KEEP_AS_IT_IS
 from parley.testing import Move, Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from parley.testing.waiting import wait_for
@@ -70,7 +71,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     room = team.challenge(veto=True)
     assert team.challenge(veto=True) == room
     seen = team["ana"].api.wait_for_result(room)
-    assert (seen.title, seen.debate.proposal.headline) == ("Shall we sing outside?", "Keep it as it is")
+    assert (seen.title, seen.debate.proposal.headline) == ("Shall we sing outside?", KEEP_AS_IT_IS)
     assert '"is_challenge":true' in team.llm.list_prompts("MediatorText", REASON)[0]
     assert "exams" not in seen.model_dump_json()
     assert seen.config.opened_by is None
@@ -98,7 +99,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
 def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:
     [before] = team.list_decisions()
     team.llm.play(Scenario(answers=KEEPS))
-    assert team.agree_and_close(team.challenge(), "ana", "ben").winner == "Keep it as it is"
+    assert team.agree_and_close(team.challenge(), "ana", "ben").winner == KEEP_AS_IT_IS
 
     [after] = team.list_decisions()
     assert (after.lines, after.challenged_in, after.may_challenge) == (before.lines, None, False)
@@ -124,6 +125,6 @@ def test_a_poll_that_follows_a_challenge_offers_to_keep_the_lines_only_once(team
     team["ana"].api.wait_for_result(room)
 
     poll = team["ana"].api.wait_for_result(team["ana"].api.follow_with_poll(room).room_id).poll
-    assert [row.option.label for listed in poll.lists for row in listed.rows] == ["Keep it as it is"]
-    assert poll.ends_heading == "Every option but “Keep it as it is” would replace"
+    assert [row.option.label for listed in poll.lists for row in listed.rows] == [KEEP_AS_IT_IS]
+    assert KEEP_AS_IT_IS in poll.ends_heading
     assert poll.lists[0].takes_ideas

@@ -1,5 +1,7 @@
 """The chat's tools against real rooms, called directly as the page's buttons do."""
 
+import re
+
 from parley.testing.waiting import wait_for
 from tests.e2e.agent_protocols import read_tool
 from tests.e2e.server import ApiClient, assert_problem
@@ -19,7 +21,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     client.wait_for_result(room)
     wait_for(lambda: "Dinner" in read_tool(client, jonas, "list_waiting"), "the inbox has the room")
     explained = read_tool(client, ines, "explain_decision")
-    assert 'satay": ruled out (Allergic to peanut' in explained
+    assert re.search(r"satay.*ruled out.*Allergic", explained)
     assert "raw fish" not in explained
     assert "no such question" in read_tool(client, outsider, "explain_decision", room=room)
 

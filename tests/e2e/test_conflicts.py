@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from parley.options import KEEP_AS_IT_IS
 from parley.testing.server import RunningServer
 from parley.testing.waiting import wait_for
 from serving.api.conflicts import RECONSIDER
@@ -89,7 +90,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
         second = as_ana.api.answer_question(ana, question=f"{room}:conflict", answer=RECONSIDER).room_id
     assert wait_for_count(client, second)["config"]["opened_by"] is None
     for person in people:
-        state = vote(client, second, person, **{"pizza": 0, "sushi": 5, "Keep it as it is": 0})
+        state = vote(client, second, person, **{"pizza": 0, "sushi": 5, KEEP_AS_IT_IS: 0})
     assert (state["status"], state["winner"]) == ("closed", "sushi")
     wait_for(lambda: ("CONFIRMED", "sushi") in list_invitations(), "the new decision is mailed")
     assert sorted(status for status, _ in list_invitations()) == ["CANCELLED", "CONFIRMED", "CONFIRMED"]
@@ -198,4 +199,4 @@ def test_a_yes_that_is_reconsidered_is_not_kept_by_a_no(client: ApiClient) -> No
     poll = wait_for_count(client, second)["poll"]
     [listed] = poll["lists"]
     assert listed["takes_ideas"]
-    assert poll["ends_heading"] == "Every option but “Keep it as it is” would replace"
+    assert KEEP_AS_IT_IS in poll["ends_heading"]

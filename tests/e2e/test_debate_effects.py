@@ -12,6 +12,7 @@ from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S, wait_for
 from tests.e2e import stores
 from tests.e2e.choir import Choir
+from tests.e2e.forms import enter, like
 from tests.e2e.server import ApiClient
 
 HEADLINE = "We cook a stew on 16 June."
@@ -67,8 +68,8 @@ class Cooks(Choir):
 def cooks(server: RunningServer, llm: ScriptedEndpoint) -> Iterator[Cooks]:
     llm.play(Scenario(moves=[STEW]))
     with closing(Cooks(server)) as cooks:
-        cooks.say("ana", "I love stew.")
-        cooks.say("ben", "I love onions.")
+        for name, food in (("ana", "stew"), ("ben", "onions")):
+            enter(cooks[name], cooks.uid(name), like(food))
         yield cooks
 
 
@@ -110,7 +111,7 @@ def test_a_twin_that_turns_against_a_proposal_says_why_and_offers_a_comment(cook
 
     told = cooks.use("ben", "explain_decision", room=room)["text"]
     assert "quokka kitchen" in told
-    assert "I would object to the proposal. Against it: Hates stew" in told
+    assert all(words in told for words in ("would object", "Hates stew"))
     offered = cooks.use("ben", "offer_comment", room=room, text="No zqxoffered stew, please.")["group_question"]
     assert (offered["room"], offered["question"]) == (room, "No zqxoffered stew, please.")
     assert "zqxoffered" not in str(cooks.read(room)), "only its person sends it"

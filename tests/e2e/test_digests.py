@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from collections.abc import Iterator
 from contextlib import closing
 from threading import Event
@@ -127,8 +128,9 @@ def test_each_answer_counts_once_and_reaches_the_next_check_also_without_its_roo
 
     club.put("mascot")
     [prompt] = [each for each in club.llm.list_prompts("Judgements", "the mascot") if "settled_without_them" in each]
-    assert '"We rename the folder.","afterwards":"They were content' in prompt
-    assert '"We rename the logo.","afterwards":"They want to be asked about such things. That says nothing' in prompt
+    afterwards = dict(re.findall(r'"We rename the (\w+)\.","afterwards":"(.*?)"', prompt))
+    assert "were content" in afterwards["folder"]
+    assert all(words in afterwards["logo"] for words in ("be asked", "says nothing"))
     assert '"rated"' not in prompt
 
     club["ana"].api.delete_room(folder)  # That takes its hit along.

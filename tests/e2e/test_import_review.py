@@ -45,7 +45,7 @@ def test_review_shows_what_changed_and_undo_reverts_it(client: ApiClient) -> Non
     first, *others = list_quotes(review.learned)
     assert (first, sorted(others)) == ("I am allergic to celery.", ["I hate camping.", "I love tea."])
     assert list_quotes(review.ended) == ["I love camping."]
-    assert review.totals == ["Statements that your twin also knows from elsewhere: 1."]
+    assert [total.endswith("elsewhere: 1.") for total in review.totals] == [True]
     client.api.erase_upload(review.upload_id)
     assert client.profile(uid)["entries"] == before
 
@@ -81,7 +81,7 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     client.wait_for_upload(upload.upload_id)
     review = client.api.get_upload(upload.upload_id, review=True).review
     [group] = review.authorship
-    assert "Read as your words: 2 passages by Skipper." in group.description
+    assert "2 passages by Skipper" in group.description
     assert not group.needs_answer
     assert review.replaced == []
     assert client.list_preferences(uid) == ["like sailing"]

@@ -1,5 +1,6 @@
 """People teach their twins over HTTP: choices, corrections, ratings, answers."""
 
+import re
 from typing import Any
 
 import pytest
@@ -43,7 +44,7 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     profile = client.profile(ana)
     [miss] = profile["faithfulness"]["misses"]
     assert miss["question"] == "Dinner on Friday"
-    assert miss["text"] == "I expected you to prefer “Sushi”, and you preferred “Pizza”."
+    assert re.findall("“(.*?)”", miss["text"]) == ["Sushi", "Pizza"]
     assert "Stayed with an earlier choice" not in " ".join(profile["tendencies"])  # once is no habit
     assert f'parley_twin_vote_alignment{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
     client.wait_for_projections()

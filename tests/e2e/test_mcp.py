@@ -14,7 +14,7 @@ from parley.testing.server import RunningServer
 from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.tokens import issue_local_token
 from serving.integrations.toolset import ASSISTANT_TOOLS, PLANNER_TOOLS, TOOLS
-from tests.e2e.forms import PEANUT_ALLERGY, create_group
+from tests.e2e.forms import PEANUT_ALLERGY, create_group, like
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
 from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient
@@ -37,8 +37,7 @@ class Team:
 @pytest.fixture
 def team(server: RunningServer, client: ApiClient) -> Team:
     id = f"team{uuid4().hex[:8]}"
-    ana, ben = create_group(client, id, {"ana": [PEANUT_ALLERGY], "ben": []})
-    client.ask(ben, "I love grilled corn.")
+    ana, ben = create_group(client, id, {"ana": [PEANUT_ALLERGY], "ben": [like("grilled corn")]})
     client.opt_in(ben, id)
     client.api.change_project(id, planners={"bot": True})
     tokens = {"ana": issue_local_token(server.state, ana), "ben": issue_local_token(server.state, ben)}

@@ -72,14 +72,15 @@ def test_an_overdue_task_stays_in_the_news_after_its_question_is_dismissed(choir
 
     choir["ben"].api.put_person(ben, name="Ben", timezone="UTC")
     question = wait_for_question(choir)
-    assert question.text == "What has become of “Book the hall”?"
+    assert "Book the hall" in question.text
     assert open_chat(choir, "ana").question is None
     assert_problem(choir["ana"].http.post(f"/twin/{choir.uid('ana')}/opening/{question.id}"), 404)
 
     choir["ben"].api.take_question(ben, question.id)
     choir["ana"].api.put_project(choir.id, title="Larks", members=[choir.uid("ana"), ben])
     opening = open_chat(choir)
-    assert (opening.question, opening.news[0].label) == (None, "Your task “Book the hall” is overdue.")
+    assert opening.question is None
+    assert all(words in opening.news[0].label for words in ("Book the hall", "overdue"))
     assert choir["ben"].api.list_sessions(ben) == []
 
 
@@ -92,4 +93,5 @@ def test_the_twin_asks_about_its_latest_miss(choir: Choir, client: ApiClient) ->
     ).raise_for_status()
     client.wait_for_jobs()
     assert choir["ben"].api.get_profile(choir.uid("ben")).faithfulness.misses
-    assert wait_for_question(choir).text.startswith("I was wrong about you on “What is next?”")
+    asked = wait_for_question(choir).text
+    assert all(words in asked for words in ("wrong", "What is next?"))

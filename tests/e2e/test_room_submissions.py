@@ -5,14 +5,10 @@ from typing import Any
 
 from parley.testing.waiting import wait_for
 from tests.e2e.agent_protocols import read_tool
+from tests.e2e.forms import create_group, like
 from tests.e2e.server import ApiClient, assert_problem, find_time, make_options
 
 DINNER = "What do we eat: sushi, pizza or burgers?"
-
-
-def create_group(client: ApiClient, project: str, **notes: str) -> list[str]:
-    files = {name: {"n.md": f"Date: 2026-05-20\n\n{text}\n"} for name, text in notes.items()}
-    return client.create_group(project, files, opted_in=True)
 
 
 def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: int = 0) -> dict[str, Any]:
@@ -24,7 +20,7 @@ def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: i
 
 
 def test_room_waits_for_correction(client: ApiClient) -> None:
-    people = create_group(client, "careful", ana="I love tacos.", ben="I like tacos.")
+    people = create_group(client, "careful", {"ana": [like("tacos")], "ben": [like("tacos", 0.6)]}, opted_in=True)
     room = client.open_room("careful", DINNER, people, confirm=True)["room_id"]
     assert wait_for_phase(client, room, "understanding")["result"] is None
     lists = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
@@ -35,9 +31,9 @@ def test_room_waits_for_correction(client: ApiClient) -> None:
 
 
 def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiClient) -> None:
-    ana, ben = people = create_group(
-        client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish.\nI like sushi."
-    )
+    fish = {"type": "allergy", "allergen": "fish"}
+    known = {"ana": [like("sushi"), like("pizza", 0.6)], "ben": [fish, like("sushi", 0.6)]}
+    ana, ben = people = create_group(client, "recounted", known, opted_in=True)
     first = client.decide("recounted", DINNER, people, mode="poll", wait_for_people=True)
     room = first["room_id"]
     [entry] = [known for known in client.profile(ben)["entries"] if known["value"]["type"] == "allergy"]
@@ -63,7 +59,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
-    people = create_group(client, "patient", ana="I hate sushi.", ben="I hate sushi.")
+    people = create_group(client, "patient", {"ana": [like("sushi", -1)], "ben": [like("sushi", -1)]}, opted_in=True)
     lists = [{"name": "dinner", "options": make_options("Sushi")}]
     state = client.decide("patient", "Which?", people, lists=lists, mode="poll", wait_for_people=True)
     room = state["room_id"]

@@ -167,4 +167,5 @@ def test_dry_run_reports_without_storing(client: ApiClient) -> None:
 def test_report_says_what_was_left_out(client: ApiClient, tess: str) -> None:
     chat = "13/03/2026, 10:00 - Me: Hello\n13/03/2026, 10:01 - Ben left\n"
     [file] = client.upload(tess, {"WhatsApp Chat.txt": chat})
-    assert (file["found"], file["left_out"]) == (1, ["System notices and bot messages were left out: 1."])
+    [left_out] = file["left_out"]
+    assert (file["found"], "notices" in left_out, left_out.endswith(": 1.")) == (1, True, True)

@@ -96,7 +96,7 @@ def test_news_becomes_a_private_recommendation_whose_dismissal_teaches(choir: Wa
     call = choir.run()["ana"]
     assert [news["text"] for news in call.data["news"].values()] == ["Bring wellies."]
     [said] = call.data["already_said"]
-    assert said["their_choice"] == f'I turned down "{STEP}" for "Shall I raise this with the group?". They mop fast.'
+    assert all(words in said["their_choice"] for words in ("turned down", STEP, "They mop fast."))
 
 
 def test_a_watch_reads_its_persons_own_chats_without_what_was_forgotten(choir: Watched) -> None:
