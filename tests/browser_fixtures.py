@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect, sync_playwright
 
+from tests.e2e.page.devices import Devices
 from tests.e2e.page.tab import TIMEOUT_MS, Tab
 
 PROGRAMS = (
@@ -42,12 +43,17 @@ def browser() -> Iterator[Browser]:
         yield browser
 
 
+@pytest.fixture(scope="session")
+def devices(browser: Browser) -> Devices:
+    return Devices(browser)
+
+
 @pytest.fixture
-def tab(browser: Browser, tmp_path: Path) -> Iterator[Tab]:
-    """Open a fresh browser context. Any console warning or error fails the test."""
-    with browser.new_context(timezone_id="Europe/Lisbon", locale="en-GB", reduced_motion="reduce") as context:
+def tab(devices: Devices, tmp_path: Path) -> Iterator[Tab]:
+    """Open a page without cookies or storage. Any console warning or error fails the test."""
+    with devices.borrow() as page:
         pictures = os.environ.get("PARLEY_TEST_PICTURES")
-        tab = Tab(context.new_page(), Path(pictures) if pictures else None)
+        tab = Tab(page, Path(pictures) if pictures else None)
         yield tab
         (tmp_path / "last-seen.txt").write_text(tab.page.inner_text("body"))
         assert not tab.errors, "\n".join(tab.errors)

@@ -14,6 +14,19 @@ _REACHABLE = ":is(dialog *, body:not(:has(dialog)) *):not([inert] *)"
 _FIND_UNNAMED_CONTROLS = """[...document.querySelectorAll("a, button, input, select, textarea")]
     .filter((each) => !(each.labels?.length || each.ariaLabel || (each.matches("a, button") && each.textContent)))
     .map((each) => each.outerHTML)"""
+_FIX_TIME = """(time) => {
+    window.Date = class extends Date {
+        constructor(...parts) { super(...(parts.length ? parts : [time])); }
+        static now() { return Date.parse(time); }
+    };
+}"""
+
+
+def unload(page: Page) -> None:
+    """Leave the document. Unlike `goto("about:blank")`, this keeps its origin, its process and what that has cached."""
+    if page.url != "about:blank":
+        page.evaluate("setTimeout(() => location.replace('about:blank'))")
+        page.wait_for_url("about:blank")
 
 
 class Tab:
@@ -50,6 +63,10 @@ class Tab:
         """Open the first URL as one person of a server without sign-in."""
         self.page.add_init_script(f"sessionStorage.person ??= {uid!r}")
         self.page.goto(url)
+
+    def fix_time(self, time: str) -> None:
+        """Stop the clock of what is opened next. Unlike `page.clock`, this ends with the tab."""
+        self.page.add_init_script(f"({_FIX_TIME})({time!r})")
 
     def continue_as(self, uid: str, fragment: str) -> None:
         """Load another view of that server as another person."""

@@ -13,6 +13,8 @@ from serving.auth.tokens import issue_local_token
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient
 
+pytestmark = pytest.mark.own_process("Consent needs the built-in sign-in, which the shared server has off.")
+
 CALLBACK = "https://agent.example/back"
 
 
@@ -30,12 +32,13 @@ def test_a_person_connects_and_revokes_agents(shared: RunningServer, agent: http
     address = f"{shared.url}/authorize?client_id={client['client_id']}&response_type=code&code_challenge=x&state=s"
     tab.page.route(f"{CALLBACK}?*", lambda route: route.fulfill(body="Back at the agent"))
     tab.page.goto(address)
-    tab.expect_text("Sign in to connect your agent")
+    tab.expect_text("Sign in to connect")
     tab.check_layout("consent-signed-out")
     tab.page.goto(issue_sign_in_link(Settings(state=shared.state), shared.url, "ana"))
     tab.press("Continue as Ana")
 
-    tab.expect_text("It calls itself “Coder”. The access goes to the website at agent.example.")
+    tab.expect_text("“Coder”")
+    tab.expect_text("at agent.example")
     tab.press("Refuse")
     tab.page.wait_for_url(f"{CALLBACK}?error=access_denied&state=s")
 

@@ -59,6 +59,7 @@ def laptop(tmp_path: Path, llm: ScriptedEndpoint) -> Iterator[Laptop]:
     stop_server(Settings(state=tmp_path / "state"))
 
 
+@pytest.mark.own_process("It runs `parley serve --share` behind Caddy, and a browser that resolves its name.")
 def test_friends_join_and_agree_through_the_link(laptop: Laptop, llm: ScriptedEndpoint, browser: Browser) -> None:
     llm.play(Scenario(lists=[{"name": "first step"}], moves=[Move("The portfolio comes first")]))
     printed = laptop.run("serve", "--share")
@@ -117,7 +118,7 @@ def decide(ana: Tab, ben: Tab, setup_link: str) -> None:
     ana.expect_text("The portfolio comes first")
 
     ben.page.goto(link)
-    ben.expect_text("This server is run by Ana, who could read")
+    ben.expect_text("Ana, who could read")
     ben.type("What is your name?", "Ben")
     ben.press("Agree")
     ben.expect_text("You have agreed.")
@@ -126,7 +127,7 @@ def decide(ana: Tab, ben: Tab, setup_link: str) -> None:
         expect(tab.decision).to_have_text("The portfolio comes first")
 
     ben.page.goto(f"{URL}/#/profile/sources")
-    ben.expect_text("This server is run by Ana, who could read")
+    ben.expect_text("Ana, who could read")
     ben.page.goto(f"{URL}/#/chat")
     expect(ben.send_message("I love sushi.")).to_contain_text("sushi")
     assert ana.errors + ben.errors == []

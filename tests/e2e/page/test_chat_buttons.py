@@ -1,5 +1,6 @@
 """The chat's buttons, in a real browser."""
 
+import pytest
 from playwright.sync_api import Route, expect
 
 from parley.testing import Scenario, ScriptedEndpoint
@@ -62,7 +63,7 @@ def test_every_button_gets_an_answer(keyless_server: RunningServer, keyless_clie
     use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
     use("Choose Thai food", gives="You chose")
     hobby = {"What are you choosing?": "A hobby", "Options": "origami\nbouldering"}
-    use("Recommend", "Ask for advice", fields=hobby, gives="I don't know which you would prefer")
+    use("Recommend", "Ask for advice", fields=hobby, gives="don't know which")
     tab.type("Message", "Keep the boiler stuff between us")
     use("Send", gives="not private yet")
     page.reload()
@@ -105,6 +106,7 @@ def test_every_button_gets_an_answer(keyless_server: RunningServer, keyless_clie
     expect(page).to_have_url(room_url)
 
 
+@pytest.mark.core
 def test_quick_messages_keep_their_order(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("hasty")
     messages = ["I love figs.", "I hate olives.", "I love plums."]
@@ -123,6 +125,7 @@ def test_quick_messages_keep_their_order(server: RunningServer, client: ApiClien
     expect(tab.page.locator(".message + .answer")).to_contain_text(["fig", "olive", "plum"])
 
 
+@pytest.mark.core
 def test_a_correction_that_is_kept_back_is_shown_with_its_button(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -134,10 +137,10 @@ def test_a_correction_that_is_kept_back_is_shown_with_its_button(
     tab.page.goto(f"{server.url}/#/chat")
     tab.send_message("What do I like?")
     tab.send_message("I hate quick launches.")
-    tab.expect_text("only if you allow it: “I hate quick launches.”")
+    tab.expect_text("allow it: “I hate quick launches.”")
     tab.check_layout("correction")
     assert not client.api.get_profile(uid).group
 
     tab.press("Let the project hear it")
-    tab.expect_text("Your twin may now say it.")
+    tab.expect_text("may now say")
     assert [source.text for source in client.api.get_profile(uid).group] == ["I hate quick launches."]

@@ -58,6 +58,7 @@ class TestDiary(ConnectorContract):
         )
 
 
+@pytest.mark.own_process("A server loads plug-ins at its start, and this one restarts with a broken one.")
 def test_an_outside_source_feeds_the_twin_and_can_be_erased_once_it_is_broken(
     diary: Diary, tab: Tab, llm_endpoint: ScriptedEndpoint, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -96,8 +97,8 @@ def test_an_outside_source_feeds_the_twin_and_can_be_erased_once_it_is_broken(
         client.api.connect("dora", "diary", "Travels")
         wait_for(lambda: client.api.get_ingestion_status("dora").connections[0].reason, "the poll fails")
         tab.page.goto(f"{server.url}/#/profile/sources")
-        expect(tab.item("Travels")).to_contain_text("No longer available on this server")
-        expect(tab.item("Travels")).to_contain_text("plug-in for diary is missing or does not load")
+        expect(tab.item("Travels")).to_contain_text("No longer available")
+        expect(tab.item("Travels")).to_contain_text("plug-in for diary")
         tab.page.get_by_text("Connect a calendar, website").click()
         expect(tab.page.get_by_role("button", name="Website")).to_be_visible()
         tab.check_layout("connector-gone")

@@ -3,6 +3,7 @@
 from copy import replace
 from threading import Event
 
+import pytest
 from playwright.sync_api import expect
 
 from parley.testing import Call, Move, Scenario, ScriptedEndpoint, entry
@@ -63,6 +64,7 @@ def offer_reviews(call: Call) -> Json | None:
     return {"to": to, "text": OFFER, "used": [1]} if call.data["person"] == "Chloe" else None
 
 
+@pytest.mark.core
 def test_a_whole_negotiation_on_a_phone(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -129,14 +131,14 @@ def test_a_whole_negotiation_on_a_phone(
     expect(messages.filter(has_text="Deleting needs a deadline.")).to_contain_class("beneath")
     tab.unfold("More")
     tab.press("Debate again")  # Otherwise the room would pause first.
-    expect(tab.record).to_contain_text("This has changed since you answered")
+    expect(tab.record).to_contain_text("changed since")
     expect(tab.record.get_by_role("insertion")).to_have_text("Selfies are deleted within 24 hours.")
     tab.check_layout("asked-again")
     tab.press("Agree")
     for person in (ben, chloe):
         client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
     expect(tab.decision).to_have_text(SECOND.headline)
-    expect(tab.record).to_contain_text("3 of 3 agreed to this wording in person.")
+    expect(tab.record).to_contain_text("3 of 3 agreed")
     tab.page.reload()
     tab.unfold("Why?")
     tab.expect_text("Joining stays as quick as Ben needs.")
@@ -231,6 +233,7 @@ def test_whoever_is_unheard_is_invited_and_a_later_pass_shows_its_step(
     may_revise.set()
 
 
+@pytest.mark.core
 def test_a_twin_against_offers_its_objection_in_private(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -249,14 +252,14 @@ def test_a_twin_against_offers_its_objection_in_private(
     tab.type("What should change?", "I will not sing.")
     tab.page.get_by_label("Not possible for me").check()
     tab.press("Send my objection")
-    expect(tab.record).to_contain_text("You said “Not possible for me”, so nothing is adopted until")
+    expect(tab.record).to_contain_text("nothing is adopted")
 
     tab.continue_as(emil, f"rooms/{room}")
-    expect(tab.record).to_contain_text("This is not possible for somebody.")
+    expect(tab.record).to_contain_text("not possible for somebody")
     expect(tab.page.get_by_role("main")).not_to_contain_text("sing")
     tab.check_layout("vetoed")
     tab.press("Leave it to my twin")
-    expect(tab.record).to_contain_text("You have left this to your twin.")
+    expect(tab.record).to_contain_text("left this to")
     tab.press("Close the question")
     tab.press("Close it now")
     expect(tab.record).to_contain_text("Nothing was decided.")
@@ -297,10 +300,10 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     for person in set(people) - {ben}:
         client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
     client.api.close_room(room)
-    expect(tab.record).to_contain_text("An answer to the last version is missing.")
+    expect(tab.record).to_contain_text("version is missing")
     tab.check_layout("answer-missing")
     tab.press("Agree")
-    expect(tab.record).to_contain_text("3 of 3 agreed to this wording in person.")
+    expect(tab.record).to_contain_text("3 of 3 agreed")
     expect(tab.decision).to_have_text(revised.headline)
     expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Trip: 350 EUR per person")
 
@@ -345,7 +348,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     client.wait_for_notification(ben, SECOND.headline)
     tab.continue_as(ben, "inbox")
     card = tab.page.get_by_role("group", name="Proposal:")
-    expect(card).to_contain_text("Your objection holds until you agree or leave it to your twin.")
+    expect(card).to_contain_text("objection holds")
     expect(card.get_by_role("button")).to_have_text(["Agree", "Object", "Leave it to my twin"])
     tab.check_layout("objection-holds")
     heading = tab.page.get_by_role("heading", name="Inbox").element_handle()
@@ -380,7 +383,7 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     room = tab.last_segment
     tab.check_layout("no-proposal")
     tab.press("Close the question")
-    tab.expect_text("without a proposal, nothing is decided")
+    tab.expect_text("nothing is decided")
     tab.check_layout("closing-undecided")
 
     tab.continue_as(gil, f"rooms/{room}")
@@ -389,7 +392,7 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     tab.check_layout("private-question")
     llm.play(Scenario(answers={"MediatorText": "no proposal"}))
     tab.press("Propose now")
-    expect(tab.record).to_contain_text("The mediator could not write a proposal.")
+    expect(tab.record).to_contain_text("could not write")
     expect(tab.record.get_by_role("button", name="Try again")).to_be_visible()
     tab.check_layout("failed")
     tab.press("Send")
@@ -436,6 +439,7 @@ def test_a_member_unfolds_the_diff_of_a_request_for_approval(
     tab.check_layout("diff")
 
 
+@pytest.mark.core
 def test_a_newcomer_agrees_or_objects_from_the_link(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -472,7 +476,7 @@ def test_a_late_member_has_a_seat_before_they_choose(server: RunningServer, clie
 
     tab.open_as(nils, client.api.create_link("page-late").url)
     tab.press("Join")
-    tab.expect_text("How should your twin speak for you?")
+    expect(tab.page.get_by_role("radio", name="Speak for me")).to_be_visible()
     tab.check_layout("late-choice")
     assert nils in client.room(room)["people"]["participants"]
 

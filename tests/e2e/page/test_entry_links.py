@@ -3,6 +3,8 @@
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 
+import pytest
+
 from parley.events.twin import EntriesLinked
 from parley.identity import twin_address
 from parley.journal import NewEvent
@@ -59,6 +61,7 @@ def test_a_person_agrees_to_one_change_and_undoes_it(server: RunningServer, clie
     assert "I am vegan." in list_quotes(client, uid)
 
 
+@pytest.mark.usefixtures("browser")  # or the shared one would be stopped for this test, and started again
 def test_links_move_with_an_export_and_go_with_their_entries(server: RunningServer, client: ApiClient) -> None:
     uid = client.create_person("linus")
     for message in ("I love coffee.", "I love tea.", "I love chai."):

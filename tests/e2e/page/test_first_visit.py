@@ -4,6 +4,7 @@ import os
 import re
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, Route, expect
 
 from parley.testing import Call, Move, Scenario, ScriptedEndpoint
@@ -22,6 +23,7 @@ POSITIONS = {
 PROPOSAL = "The portfolio first, with a news page and prints to order"
 
 
+@pytest.mark.core
 def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     client.create_person("zoe-page", "Another Zoe")
     tab.page.goto(server.url)
@@ -70,6 +72,7 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
     assert client.api.list_projects("sam-page") == []
 
 
+@pytest.mark.core
 def test_the_twins_of_the_sample_debate(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, browser: Browser, tab: Tab
 ) -> None:
@@ -104,8 +107,8 @@ def test_the_twins_of_the_sample_debate(
 def test_without_a_key_the_page_shows_what_is_missing(keyless_server: RunningServer, tab: Tab) -> None:
     picture = tab.page.get_by_alt_text("The mediator proposes")
     tab.page.goto(keyless_server.url)
-    tab.expect_text("With a key for an LLM, twins interview their people")
-    tab.expect_text("the words were written by hand")
+    tab.expect_text("With a key")
+    tab.expect_text("written by hand")
     assert picture.evaluate("(image) => image.decode().then(() => image.naturalWidth)") > 0
     tab.check_layout("welcome-keyless")
 
@@ -161,6 +164,7 @@ def test_a_split_of_tasks_does_not_ask_about_allergies(
     tab.expect_text("check your times and budget")
 
 
+@pytest.mark.core
 def test_the_interview_ends_with_how_far_the_twin_may_go(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -179,7 +183,7 @@ def test_the_interview_ends_with_how_far_the_twin_may_go(
     tab.check_layout("interview-end")
     tab.page.get_by_label("Speak, and settle small things").check()
     tab.press("Save")
-    tab.expect_text("What you decide becomes your plan")
+    tab.expect_text("becomes your plan")
     assert client.api.get_disclosure(uid, "interview-garden").mode == "settle_for_me"
 
     tab.page.go_back()

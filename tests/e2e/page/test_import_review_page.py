@@ -21,6 +21,7 @@ CHAT = (
 )
 
 
+@pytest.mark.core
 def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("pia-review")
     client.create_project("pia-crew", uid)
@@ -66,6 +67,7 @@ def test_the_review_asks_before_a_note_is_replaced(server: RunningServer, client
     assert "like jazz" not in client.list_preferences(uid)
 
 
+@pytest.mark.usefixtures("browser")  # or the shared one would be stopped for this test, and started again
 def test_the_terminal_asks_too(
     server: RunningServer, client: ApiClient, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

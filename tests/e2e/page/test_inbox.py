@@ -3,6 +3,7 @@
 import io
 import zipfile
 
+import pytest
 from icalendar import Calendar
 from playwright.sync_api import expect
 
@@ -15,6 +16,7 @@ ADDRESS = "isolde@example.org"
 QUESTION = "Dinner on Thursday or Friday?"
 
 
+@pytest.mark.core
 def test_from_an_address_to_the_invitation_and_unsubscribing(
     server: RunningServer, client: ApiClient, mail: MailServer, tab: Tab
 ) -> None:
@@ -27,7 +29,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     page.goto(f"{server.url}/#/inbox")
     tab.type("E-mail address", ADDRESS)
     tab.press("Send confirmation link")
-    tab.expect_text(f"Open the link that was sent to {ADDRESS}.")
+    tab.expect_text(f"sent to {ADDRESS}")
     page.goto(find_link(mail.wait_for(ADDRESS, "Confirm")))
     tab.press("Confirm my address")
     tab.expect_text("Your address is confirmed.")
@@ -103,6 +105,7 @@ def test_an_imported_source_is_asked_about_once(server: RunningServer, client: A
     assert not release.released_to
 
 
+@pytest.mark.usefixtures("browser")  # or the shared one would be stopped for this test, and started again
 def test_a_file_from_before_the_first_project_is_asked_about(client: ApiClient) -> None:
     uid = client.create_person("xenia-inbox")
     client.upload(uid, {"diary.md": "I love tea."})

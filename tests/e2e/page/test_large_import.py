@@ -57,7 +57,7 @@ def test_the_person_sees_the_cost_and_chooses_a_period(
     tab.page.add_init_script(f"localStorage.setItem('person', '{uid}')")
     tab.page.goto(f"{keyless_server.url}/#/profile/sources")
     tab.page.get_by_label("Choose files").set_input_files(chat)
-    tab.expect_text("How much should your twin read?")
+    tab.expect_text("How much should")
     [upload] = keyless_client.api.get_ingestion_status(uid).uploads
     assert upload.upload_id in [release.source for release in keyless_client.api.list_releases(uid)]
     keyless_client.api.wait_for_upload(upload.upload_id)

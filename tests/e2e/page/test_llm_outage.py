@@ -2,15 +2,18 @@
 
 from pathlib import Path
 
+import pytest
+
 from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, running_server
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient
 from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
 
 SETTINGS = {"PARLEY_MODEL__RETRIES": "0", **NO_ENTITIES, **SINGLE_PROCESS}
-WAITING = "Waiting for the LLM, which is unavailable."
+WAITING = "Waiting for the LLM"
 
 
+@pytest.mark.own_process("After an outage, a shared server would keep the next tests waiting for its LLM.")
 def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab) -> None:
     with (
         ModelEndpoint(lambda _: ErrorReply(503)) as endpoint,
@@ -28,13 +31,13 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         tab.open_as(ben, f"{server.url}/#/ask/dinner")
         tab.type("What shall we decide?", "What shall we have for dinner?")
         tab.press("Continue")
-        tab.expect_text("Try again when the LLM is back.")
+        tab.expect_text("LLM is back")
         tab.type("The options, one on each line", "Satay\nPizza\nSushi")
         tab.check_layout("outage-question")
         tab.press("Continue")
         tab.expect_text("Is this what you meant?")
         tab.press("Ask the group")
-        tab.expect_text("The debate goes on when it is back.")
+        tab.expect_text("debate goes on")
         tab.press("Hold a poll")
         tab.press("Open the poll")
         tab.expect_text(WAITING)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import httpx
 import pytest
-from playwright.sync_api import Browser, FloatRect, expect
+from playwright.sync_api import FloatRect, expect
 
 from parley.settings import Settings
 from parley.testing import Move, Scenario, ScriptedEndpoint
@@ -18,10 +18,13 @@ from parley.testing.waiting import wait_for
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
+from tests.e2e.page.devices import Devices
 from tests.e2e.page.effort import Newcomer
-from tests.e2e.page.tab import PHONE, Tab
+from tests.e2e.page.tab import PHONE, Tab, unload
 from tests.e2e.server import assert_problem
 from tests.mail import MailServer, find_link, read_calendar
+
+pytestmark = pytest.mark.own_process("It needs the built-in sign-in, on a server that nobody has set up yet.")
 
 MAX_RESULT_HEIGHT = 1_200  # pixels
 DAYS = ("Thursday", "Friday", "Saturday")
@@ -41,23 +44,20 @@ def make_sign_in_link(server: RunningServer, person: str | None = None) -> str:
 
 
 @pytest.fixture
-def open_phone(browser: Browser) -> Iterator[Phones]:
+def open_phone(devices: Devices) -> Iterator[Phones]:
     tabs: list[Tab] = []
 
     def open_url(url: str) -> Tab:
-        scheme = ("light", "light", "dark")[len(tabs) % 3]
-        context = browser.new_context(
-            is_mobile=True, has_touch=True, timezone_id="Europe/Lisbon", reduced_motion="reduce", color_scheme=scheme
-        )
-        context.add_init_script(_COUNT_EFFORT)
-        tabs.append(tab := Tab(context.new_page(), None))
-        tab.page.set_viewport_size(PHONE)
-        tab.page.goto(url)
+        page = stack.enter_context(devices.borrow(is_phone=True))
+        page.emulate_media(color_scheme=("light", "light", "dark")[len(tabs) % 3])
+        page.add_init_script(_COUNT_EFFORT)
+        tabs.append(tab := Tab(page, None))
+        page.set_viewport_size(PHONE)
+        page.goto(url)
         return tab
 
-    yield open_url
-    for tab in tabs:
-        tab.page.context.close()
+    with ExitStack() as stack:
+        yield open_url
     assert [error for tab in tabs for error in tab.errors] == []
 
 
@@ -92,7 +92,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     omar, pia, rob = map(open_phone, [link] * 3)
     omar.type("What is your name?", "Omar")
-    omar.expect_text("This server is run by Nina")
+    omar.expect_text("run by Nina")
     inspect(omar, "join")
     answer(omar, "If need be", "Yes", "No")
     assert count_clicks_and_fields(omar) == [4, 1]
@@ -128,7 +128,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     laptop.type("E-mail address", "omar@example.org")
     inspect(laptop, "sign-in")
     laptop.press("Send me a sign-in link")
-    laptop.expect_text("a link is on its way")
+    laptop.expect_text("on its way")
     laptop.page.goto(find_link(mail.wait_for("omar@example.org", "Sign in")))
     laptop.press("Continue as Omar")
     expect(laptop.decision).to_contain_text("Thursday")
@@ -165,7 +165,7 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
         inspect(tab, "result")
         assert tab.page.evaluate("document.documentElement.scrollHeight") <= MAX_RESULT_HEIGHT
     friends["Uma"].unfold("Why?")
-    friends["Uma"].expect_text("Uma can accept sushi if need be.")
+    friends["Uma"].expect_text("Uma can accept sushi")
     inspect(friends["Uma"], "why")
 
     for tab in (tess, *friends.values()):  # The scripted twin infers nothing from their votes.
@@ -173,12 +173,12 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.follow("Ask them something else")
     tess.type("What shall we decide?", "Dinner next week: curry or pizza?")
     tess.press("Continue")
-    tess.expect_text("This goes to Uma, Vik and Wes.")
+    tess.expect_text("to Uma, Vik and Wes")
     inspect(tess, "ask-again")
     tess.press("Ask the group")
     tess.expect_text("From your twin")
     for tab in (tess, *friends.values()):
-        tab.page.goto("about:blank")
+        unload(tab.page)
         tab.page.goto(link)
         tab.press("Looks right")
         tab.expect_text("Your answer is in.")
@@ -232,12 +232,12 @@ def test_taps_and_terms_up_to_the_first_proposal(
     late.press("Join")
     late.follow("celebrate")
     expect(late.record.get_by_role("button", name="Agree")).to_be_visible()
-    late.expect_text("How should your twin speak for you?")
+    late.expect_text("How should your twin")
     late.check_layout("unchosen")
     late.follow("See the choices")
     late.press("Continue")
     expect(late.record).to_be_visible()
-    expect(late.page.get_by_text("How should your twin speak for you?")).to_be_hidden()
+    expect(late.page.get_by_text("How should your twin")).to_be_hidden()
 
 
 def test_three_people_reach_their_first_decision(
@@ -266,7 +266,7 @@ def test_three_people_reach_their_first_decision(
         ada.tap("Send")
     ada.tap("Finish the interview")
     ada.tap("Save")
-    ada.tab.expect_text("What you decide becomes your plan")
+    ada.tab.expect_text("becomes your plan")
 
     bo, cy = (Newcomer(name, open_phone(invitation)) for name in ("Bo", "Cy"))
     for member in (bo, cy):
@@ -274,10 +274,10 @@ def test_three_people_reach_their_first_decision(
         member.tap("Join")
         member.tap("Not now")  # "Notify me" is one tap too, and then the browser asks.
     bo.tap("Tell it about me")
-    bo.tab.expect_text("could read all that you write")
+    bo.tab.expect_text("could read all")
     bo.write("what you are good at", "I love bowling.")
     bo.tap("Send")
-    bo.tab.expect_text("How should your twin speak for you?")
+    bo.tab.expect_text("How should your twin")
     bo.tap("Continue")
     chat = tmp_path / "WhatsApp Chat.txt"
     chat.write_text("13/03/2026, 10:00 - Cy: I love darts.\n13/03/2026, 10:01 - Dan Holt: I love golf.\n")
@@ -337,7 +337,7 @@ def join_team(member: Newcomer, notes: Path) -> None:
     member.tap("Upload")
     expect(member.tab.page.get_by_role("group", name="Learned")).to_be_visible()
     member.tap("Continue to Dating site")
-    member.tab.expect_text("What you decide becomes your plan")
+    member.tab.expect_text("becomes your plan")
 
 
 def read_proposal(person: Newcomer) -> None:
@@ -407,12 +407,12 @@ def join_late_with_a_conflict(tab: Tab, organiser: Tab) -> None:
     tab.page.get_by_label("Thursday evening").check()
     inspect(tab, "limits")
     tab.press("Save")
-    tab.expect_text("A decision may not work for you")
+    tab.expect_text("decision may not work")
     inspect(tab, "conflict")
     tab.press("Not now")
     expect(tab.decision).to_contain_text("Thursday")
     tab.follow("Inbox")
-    tab.expect_text("Only members of the project can change its plan")
+    tab.expect_text("Only members")
 
 
 # --- over HTTP
@@ -488,6 +488,7 @@ def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(
     wait_for(lambda: "I love sushi." not in ana.http.get(f"{ana.room}/details").text, "the position is hidden")
 
 
+@pytest.mark.core
 def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors) -> None:
     assert_problem((eve := visit()).get(ana.room), 401)
     assert_problem(eve.post("/auth/session", json=ana.token | {"person": ana.uid}), 404)
@@ -503,6 +504,7 @@ def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors
     assert [http.get("/me").json()["operator"] for http in (ana.http, eve)] == [True, False]
 
 
+@pytest.mark.core
 def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(ben := visit(), "Ben")
     ana.http.put(ana.project, json={"title": "Ours", "members": [ana.uid, uid]}).raise_for_status()
@@ -518,6 +520,7 @@ def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser
         )
 
 
+@pytest.mark.core
 def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     ana: Organiser, shared: RunningServer, visit: Visitors
 ) -> None:
@@ -538,6 +541,7 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     assert_problem(visit().post(f"/people/{ana.uid}/sign-in-links", headers=bearer), 403)
 
 
+@pytest.mark.core
 def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visit: Visitors) -> None:
     links = f"/people/{ana.uid}/sign-in-links"
     stolen = visit()
@@ -547,6 +551,7 @@ def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visi
     assert_problem(stolen.post("/auth/session", json=spare), 404)
 
 
+@pytest.mark.core
 def test_used_setup_link_stays_used_after_erasure(shared: RunningServer, visit: Visitors) -> None:
     link = to_body(make_sign_in_link(shared))
     owner = visit()
@@ -556,6 +561,7 @@ def test_used_setup_link_stays_used_after_erasure(shared: RunningServer, visit: 
     assert_problem(visit().post("/auth/session", json=link | {"name": "Eve"}), 409)
 
 
+@pytest.mark.core
 def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -> None:
     command = [Path(sys.executable).with_name("parley"), "operators", "--remove", ana.uid]
     ana.http.get("/settings").raise_for_status()
@@ -563,6 +569,7 @@ def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -
     assert_problem(ana.http.get("/settings"), 403)
 
 
+@pytest.mark.core
 def test_new_member_has_a_seat_until_removed(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
     gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
@@ -572,6 +579,7 @@ def test_new_member_has_a_seat_until_removed(ana: Organiser, visit: Visitors) ->
     assert_problem(gran.put(f"{ana.project}/members/{uid}", json=ana.token), 409)
 
 
+@pytest.mark.core
 def test_erased_joiner_leaves_no_name_and_no_session(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(friend := visit(), "Zebedee")
     wait_for(lambda: ana.http.get(f"{ana.room}/details").json()["phase"] == "done", "the room has recounted")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from parley.testing.server import RunningServer
@@ -9,6 +10,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, make_options
 
 
+@pytest.mark.core
 def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:

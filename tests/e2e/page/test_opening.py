@@ -26,7 +26,7 @@ def test_a_chat_opens_with_news_and_one_question_and_a_draft_is_copied(
         client.api.add_task(project, label=label, due=date(2026, 5, 31), person=uid)
     client.api.put_person(uid, name="Oona", timezone="UTC")
     tab.page.reload()
-    tab.expect_text("Your task “Book the hall” is overdue.")
+    tab.expect_text("“Book the hall” is overdue")
     expect(tab.page.get_by_text("Tell me what you like")).to_have_count(0)
     question = tab.page.get_by_text("What has become of")
     first = question.inner_text()

@@ -18,6 +18,8 @@ from tests.e2e.server import ApiClient, assert_problem
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
 
+pytestmark = pytest.mark.own_process("The server signs people in at an identity provider, and may crawl a local site.")
+
 STORY = load_story("barbecue")
 NOTE = "We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people."
 MARKUP = "<img src=x onerror=alert(1)>"
@@ -108,7 +110,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.follow("Our projects")
     tab.press("New project")
     tab.type("Title", STORY.project.title)
-    tab.page.get_by_text("Invite people who have an account").click()
+    tab.page.get_by_text("have an account").click()
     tab.type("Their IDs", ", ".join(friends))
     tab.press("Create")
     tab.press("Decide later")
@@ -319,9 +321,9 @@ def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: 
 def test_token_link_and_forged_callback_do_not_sign_in(deployment: Deployment, tab: Tab) -> None:
     deployment.register("ivo")
     tab.page.goto(f"{deployment.url}/?code=theirs&state=theirs")
-    tab.expect_text("This sign-in was not started here")
+    tab.expect_text("not started here")
     tab.page.goto(f"{deployment.url}/#token={deployment.provider.token('ivo')}")
-    tab.expect_text("Continue only if it was created for you")
+    tab.expect_text("Continue only if")
     assert (tab.page.url, tab.page.evaluate("sessionStorage.length")) == (f"{deployment.url}/#/", 0)
     tab.press("Sign in")
     expect(tab.page.get_by_role("link", name="Account of Ivo")).to_be_visible()

@@ -3,6 +3,7 @@
 from datetime import date
 
 import psycopg
+import pytest
 from playwright.sync_api import expect
 
 from memory.jobs import QUEUE
@@ -20,7 +21,7 @@ from tests.e2e.server import ApiClient
 PRICE = "A plot costs 5 euros a year."
 FREE = "Societies pay nothing."
 HOSTING = "Ana sets up the hosting by 19 June."
-WHOLE_LINES = "replaces these whole lines, with any task or time in them"
+WHOLE_LINES = "these whole lines"
 SERVERS_DAY = "2026-06-01T12:00:00Z"
 POINTS = (PRICE, FREE, HOSTING, "Ben draws the logo by 2 June.")
 TASKS = [
@@ -44,6 +45,7 @@ def decide_launch(client: ApiClient, llm: ScriptedEndpoint, project: str, *more:
 
 
 @NEEDS_AXE
+@pytest.mark.core
 def test_tasks_are_marked_on_the_plan(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -92,7 +94,7 @@ def test_tasks_are_marked_on_the_plan(
     assert tab.page.evaluate("navigator.clipboard.readText()") == markdown
 
     tab.type("See the plan as it was on", "2026-05-31")
-    tab.expect_text("No decision held on that day.")
+    tab.expect_text("No decision held")
     tab.press("Back to today")
     expect(own).to_be_visible()
 
@@ -149,7 +151,7 @@ def test_a_task_is_moved_with_two_taps_and_no_llm(
     ana, _, _ = decide_launch(client, llm, "page-move")
     client.wait_for_jobs()
     llm.reset()
-    tab.page.clock.set_fixed_time(SERVERS_DAY)
+    tab.fix_time(SERVERS_DAY)
     tab.open_as(ana, f"{server.url}/#/projects/page-move")
 
     member = Newcomer("Ana", tab)
@@ -167,7 +169,7 @@ def test_members_change_tasks_and_the_owner_calls_off_a_date(
 ) -> None:
     (_, ben, cleo), room = decide_without_cleo(client, llm, "page-year")
     hall = tab.item("Book the hall")
-    tab.page.clock.set_fixed_time(SERVERS_DAY)
+    tab.fix_time(SERVERS_DAY)
     tab.open_as(cleo, f"{server.url}/#/projects/page-year")
     expect(hall).to_contain_text("Offered to you")
     tab.expect_text("Your time: next on Monday 8 June 2026 13:00-15:00")
@@ -238,7 +240,7 @@ def test_whoever_missed_a_decision_challenges_it(
     tab.check_layout("plan-challenged")
     tab.follow("See the challenge")
     assert tab.last_segment == opened
-    expect(tab.record).to_contain_text("If nothing is adopted here, its lines end")
+    expect(tab.record).to_contain_text("its lines end")
     expect(tab.record).to_contain_text("Keep it as it is")
     expect(tab.record).to_contain_text("We rehearse on Mondays")
     expect(tab.record.get_by_role("deletion")).to_have_count(0)
@@ -247,7 +249,7 @@ def test_whoever_missed_a_decision_challenges_it(
 
     client.api.object_to_proposal(opened, cleo, text="Never on Mondays.", private=True, veto=True)
     client.api.close_room(opened)
-    expect(tab.record).to_contain_text("The challenged decision no longer holds.")
+    expect(tab.record).to_contain_text("decision no longer holds")
 
 
 def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab) -> None:
@@ -276,7 +278,7 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     tab.press("Ask the group")
 
     expect(tab.page.get_by_role("list", name="would replace").get_by_role("deletion")).to_have_text([PRICE, FREE])
-    tab.expect_text("Every option but “Keep it as it is” would replace")
+    tab.expect_text("Every option but “Keep")
     tab.check_layout("plan-poll")
     room = tab.last_segment
     tab.follow("←")

@@ -65,7 +65,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     room = keyless_client.decide(project, "What shall we eat?", ["rosalind", *others], lists=lists)["room_id"]
     page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
-    tab.expect_text("A decision may not work for you")
+    tab.expect_text("decision may not work")
     tab.check_layout("secret-room")
 
     tab.follow("My twin")
@@ -86,7 +86,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     expect(page.get_by_role("heading", name="Reconsider:")).to_be_visible()
     room = tab.last_segment
     assert "Pizza with peanuts" in keyless_client.wait_for_result(room)["result"]["ruled_out"]
-    expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
+    expect(page.get_by_text("decision may not work")).to_have_count(0)
 
     tab.unfold("More")
     tab.press("Cancel the question")

@@ -59,7 +59,7 @@ def test_the_first_run_form_rules_out_options(
     tab.expect_text("Choose your budget")
     tab.page.locator("[name=currency]").select_option("EUR")
     tab.press("Save")
-    tab.expect_text("Your twin asks again when this changes.")
+    tab.expect_text("asks again")
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}

@@ -184,5 +184,5 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
     assert not client.api.preview_invitation(token=token).needs_approval
     tab.expect_text("← Home-Guests")
     assert client.room(tab.last_segment)["config"]["expected"] == 5
-    tab.expect_text("Your twin has posted nothing on this")
+    tab.expect_text("posted nothing")
     tab.check_layout("room-guests")

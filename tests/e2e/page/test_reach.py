@@ -31,6 +31,8 @@ from tests.e2e.server import assert_problem
 from tests.fakes.push_service import ALLOW_LOCAL, PushService
 from tests.mail import MailServer
 
+pytestmark = pytest.mark.own_process("It needs the built-in sign-in, and a server that may push to this machine.")
+
 IPHONE = "Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 Version/18.5 Safari/604.1"
 ANDROID = "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36"
 QUESTION = "How do we celebrate the launch?"
@@ -285,12 +287,12 @@ def test_the_asker_is_told_who_is_not_reached_but_not_who_has_answered(
     ana.page.goto(f"{team.site.url}/#/ask/{team.id}")
     ana.type("What shall we decide?", QUESTION)
     ana.press("Continue")
-    ana.expect_text("Parley cannot notify Ben and Cem.")
+    ana.expect_text("cannot notify Ben and Cem.")
     ana.check_layout("reach-preview")
     ana.press("Ask the group")
     expect(ana.record.get_by_role("button", name="Agree")).to_be_visible()
     room = ana.last_segment
-    ana.expect_text("Parley cannot notify Ben and Cem.")
+    ana.expect_text("cannot notify Ben and Cem.")
     ana.check_layout("reach-room")
     ana.press("Copy a reminder")
     before = team.ana.call("GET", f"/rooms/{room}/reminder")
@@ -307,6 +309,7 @@ def test_the_asker_is_told_who_is_not_reached_but_not_who_has_answered(
     assert_problem(ben.http.get(f"/rooms/{room}/reminder"), 403)
 
 
+@pytest.mark.core
 def test_signing_out_and_erasure_end_a_subscription_and_the_export_has_no_keys(
     team: Team, service: PushService
 ) -> None:

@@ -2,21 +2,23 @@
 
 from contextlib import closing
 
+import pytest
 from playwright.sync_api import expect
 
 from parley.testing.server import RunningServer
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
-from tests.e2e.page.tab import Tab
+from tests.e2e.page.tab import Tab, unload
 
 
 def visit(tab: Tab, choir: Choir, name: str, url: str) -> None:
-    tab.page.goto("about:blank")
+    unload(tab.page)
     token = issue_local_token(choir.server.state, choir.uid(name))
     tab.page.set_extra_http_headers({"Authorization": f"Bearer {token}"})
     tab.page.goto(url)
 
 
+@pytest.mark.core
 def test_a_guest_is_let_in_invited_and_removed(server: RunningServer, tab: Tab) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(others=("ben",), expected=2)
@@ -48,5 +50,5 @@ def test_a_guest_is_let_in_invited_and_removed(server: RunningServer, tab: Tab) 
         expect(tab.page.get_by_role("dialog")).to_have_count(0)
         assert choir.uid("gus") not in choir.read(room)["people"]["participants"]
         visit(tab, choir, "gus", f"{server.url}/#/rooms/{room}")
-        tab.expect_text("You have no access to this question")
+        expect(tab.page.get_by_role("heading", name="no access")).to_be_visible()
         assert "403" in tab.errors.pop()

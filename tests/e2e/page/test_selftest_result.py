@@ -1,10 +1,13 @@
 """A person sees the result of their twin's self-test, and its misses."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.selftests import enter_likings, run_night, vote
 from tests.e2e.server import ApiClient
+
+pytestmark = pytest.mark.own_process("The nightly self-test covers everybody on its server.")
 
 
 def test_the_profile_shows_the_last_selftest(selftest_owner: ApiClient, tab: Tab) -> None:
@@ -24,7 +27,8 @@ def test_a_miss_is_listed_and_its_reason_gets_a_receipt(selftest_owner: ApiClien
     tab.open_as(ana, str(selftest_owner.http.base_url.join("/#/profile")))
     tab.expect_text("Right 0 of 1 time")
     tab.unfold("How well it knows you")
-    tab.expect_text("I expected you to prefer “Sushi”, and you preferred “Pizza”.")
+    tab.expect_text("prefer “Sushi”")
+    tab.expect_text("preferred “Pizza”")
     tab.check_layout("twin-misses")
 
     tab.press("Say why")

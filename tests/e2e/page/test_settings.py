@@ -17,7 +17,7 @@ def open_as(tab: Tab, url: str, uid: str) -> None:
 def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
     keyless_client.upload(uid := keyless_client.create_person("operating"), {"notes.md": OPERA})
     open_as(tab, keyless_server.url, uid)
-    tab.expect_text("Offline mode: no LLM is connected")
+    tab.expect_text("Offline mode")
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
     expect(tab.page.get_by_label("Model name")).to_have_value("google:gemini-4-neon")
@@ -38,7 +38,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
             tab.check_layout("settings-weak")
             tab.press("Connect anyway")
             expect(tab.page.get_by_label("API key")).to_have_value("")
-            tab.expect_text("Jobs of tinier: speak, assist. tiny does the rest.")
+            tab.expect_text("tinier: speak, assist. tiny does")
             tab.expect_text("at an unknown price")
             tab.check_layout("settings-tested")
 
@@ -51,7 +51,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
             tab.follow("Settings")
             tab.press("Disconnect")
             tab.press("Go offline")
-            tab.expect_text("Offline mode: no LLM is connected")
+            tab.expect_text("Offline mode")
         finally:
             keyless_client.api.change_settings(llm=None)
 

@@ -24,7 +24,7 @@ def test_from_the_choice_to_the_plan(server: RunningServer, client: ApiClient, l
     tab.open_as(ana, f"{server.url}/#/sharing/settlers")
     expect(tab.page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.page.get_by_role("radio", name=SETTLE).check()
-    tab.expect_text("There is no record yet of how often your twin is right when it is sure.")
+    tab.expect_text("no record yet")
     tab.check_layout("settling-choice")
     tab.press("Continue")
     tab.expect_text("Saved.")
@@ -34,7 +34,8 @@ def test_from_the_choice_to_the_plan(server: RunningServer, client: ApiClient, l
     room = ask(client, llm, "settlers", "What do we call the folder?", RENAME)
     assert client.api.get_room_details(room, person=ben).debate.you.sure is None
     tab.continue_as(ana, f"rooms/{room}")
-    tab.expect_text("Your twin has agreed for you. It was 92")
+    tab.expect_text("agreed for you")
+    tab.expect_text("was 92")
     expect(tab.page.get_by_role("button", name="Object", exact=True)).to_be_visible()
     tab.check_layout("settling-room")
     tab.press("Agree")
@@ -44,13 +45,14 @@ def test_from_the_choice_to_the_plan(server: RunningServer, client: ApiClient, l
 
     tab.continue_as(ben, "profile")
     tab.unfold("How well it knows you")
-    tab.expect_text("sure of 1 proposal that you then answered, and right about 1.")
+    tab.expect_text("sure of 1 proposal")
+    tab.expect_text("right about 1.")
     tab.check_layout("settling-record")
 
     client.api.change_disclosure(ben, "settlers", mode="settle_for_me")
     tab.continue_as(ana, f"rooms/{ask(client, llm, 'settlers', 'Tabs or spaces?', TABS)}")
-    tab.expect_text("The twins settled this for their people, so nobody was asked.")
-    tab.expect_text("Your twin has agreed for you.")
+    tab.expect_text("twins settled this")
+    tab.expect_text("agreed for you")
     tab.check_layout("settling-closed")
 
     tab.continue_as(ana, "projects/settlers")

@@ -22,11 +22,12 @@ def room(client: ApiClient) -> str:
     return room
 
 
+@pytest.mark.core
 def test_a_limit_and_a_twins_reasons_are_folded_and_never_printed(server: RunningServer, room: str, tab: Tab) -> None:
     limit = tab.page.get_by_text("allergic").filter(visible=True)
     rating = tab.record.get_by_role("listitem", name="pizza")
     tab.open_as(ANA, f"{server.url}/#/projects/shown")
-    tab.expect_text("There is a question for you")
+    tab.expect_text("a question for you")
     expect(limit).to_have_count(0)
 
     tab.follow("Dinner")

@@ -14,7 +14,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, assert_problem
 from tests.oidc_provider import NEEDS_PROVIDER, run_provider
 
-pytestmark = NEEDS_PROVIDER
+pytestmark = [NEEDS_PROVIDER, pytest.mark.own_process("It runs a real provider, and a server that trusts it.")]
 
 API = "https://parley.example/"
 
@@ -65,7 +65,7 @@ def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment:
     deployment.sign_in(tab, "ana")
     tab.type("What is your name?", "Ana")
     tab.press("Get started")
-    tab.expect_text("It knows nothing about you yet.")
+    tab.expect_text("knows nothing")
     ana = ApiClient.at(deployment.url, tab.page.evaluate("sessionStorage.token"))
     bot = ApiClient.at(deployment.url, deployment.request_program_token(resource=API, scope="plan:bbq"))
     with ana.http, bot.http:

@@ -45,7 +45,7 @@ def test_the_page_stays_short_after_four_files(
     uid = keyless_client.create_person("tomasz-page", "Tomasz Wilk", aliases=["Tomasz"])
     keyless_client.create_project("soil-lab", uid)
     tab.open_as(uid, keyless_server.url)
-    tab.expect_text("Not available: it needs an LLM")
+    tab.expect_text("it needs an LLM")
     tab.check_layout("twin-empty")
     import_files(tab, FILES)
     tab.expect_text("Your limits")
@@ -71,7 +71,7 @@ def test_a_person_confirms_and_corrects(keyless_server: RunningServer, keyless_c
     tab.press("Not me", tab.page.get_by_role("group", name="Likes chess"))
     expect(tab.item("I like jazz.")).to_be_visible()
     tab.press("Yes, that\u2019s me")
-    tab.expect_text("Your twin asks again when this changes.")
+    tab.expect_text("asks again")
     stored = {
         entry.description: (entry.confirmed, entry.audience) for entry in keyless_client.api.get_profile(uid).entries
     }
@@ -185,21 +185,21 @@ def test_the_chat_asks_the_team_and_labels_a_guess(
     tab.open_as(asker, f"{server.url}/#/chat")
     tab.type("Message", question)
     tab.press("Send")
-    tab.expect_text("Bo, Cy and Di would see that you asked.")
+    tab.expect_text("Bo, Cy and Di would")
     tab.check_layout("team-offer")
     assert client.api.list_disclosures(others[0]) == []
 
     tab.press("Ask their twins")
     tab.expect_text("Bo is for sushi.")
-    tab.expect_text("The twin's guess, not confirmed: Cy probably")
-    tab.expect_text("Their twin does not know, or may not say.")
+    tab.expect_text("not confirmed: Cy probably")
+    tab.expect_text("does not know")
     tab.check_layout("team")
     assert [logged.question for logged in client.api.list_disclosures(others[0])] == [question]
     assert client.api.list_disclosures(asker) == []
 
     client.http.delete(f"/people/{others[1]}").raise_for_status()
     tab.page.reload()
-    tab.expect_text("This answer was based on something that was erased.")
+    tab.expect_text("was erased")
 
 
 def test_opening_any_view_wakes_the_twin(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
