@@ -33,7 +33,7 @@ def moving_clock() -> MovingClock:
     return MovingClock()
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by conninfo", "embedded", "cloud"])
+@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["embedded", "cloud"])
 async def opened(
     request: pytest.FixtureRequest,
     postgres_folder: Path,
@@ -41,6 +41,7 @@ async def opened(
     embedder: Embedder,
     moving_clock: MovingClock,
 ) -> AsyncIterator[MemoryStore]:
+    """A test can also ask for "by conninfo", which differs from "embedded" only in how it finds the server."""
     if request.param == "cloud":
         with Mem0Platform(embedder).server as server:
             async with Mem0Cloud(KEY, Mem0Settings(base_url=server.base_url), moving_clock) as cloud:

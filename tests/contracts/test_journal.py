@@ -40,8 +40,9 @@ class Adapter:
     leases: Leases
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by URL", "embedded", "in_memory"])
+@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["embedded", "in_memory"])
 async def adapter(request: pytest.FixtureRequest, postgres_folder: Path) -> AsyncIterator[Adapter]:
+    """A test can also ask for "by URL", which differs from "embedded" only in how it finds the server."""
     clock = FixedClock(NOW)
     if request.param == "in_memory":
         leases = InMemoryLeases()
@@ -67,6 +68,7 @@ def leases(adapter: Adapter) -> Leases:
     return adapter.leases
 
 
+@pytest.mark.parametrize("adapter", ["embedded", "in_memory", "by URL"], indirect=True)
 async def test_event_round_trip(journal: Journal) -> None:
     stream = new_stream()
     new = event(stream, "k", text="peanuts — nein, danke")

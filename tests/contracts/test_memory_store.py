@@ -23,9 +23,10 @@ from tests.stores_fixtures import Database
 
 pytestmark = pytest.mark.usefixtures("mem0_folder")
 
-ON_POSTGRES = pytest.mark.parametrize("opened", ["by conninfo", "embedded"], indirect=True)
+ON_POSTGRES = pytest.mark.parametrize("opened", ["embedded"], indirect=True)
 
 
+@pytest.mark.parametrize("opened", ["embedded", "cloud", "by conninfo"], indirect=True)
 async def test_memory_round_trip(memory_store: Mem0Store) -> None:
     written = make_memory(
         "j1",

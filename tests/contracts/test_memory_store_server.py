@@ -12,11 +12,11 @@ import psycopg
 import pytest
 
 from memory import embedded_postgres
-from memory.encoders.embedding import LocalEmbedder
 from memory.retrieval.mem0_store import Mem0Store
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from tests.contracts.memories import NOW, ConstantEmbedder, make_memory, texts
+from tests.encoders import remembering_embedder
 from tests.stores_fixtures import new_database
 
 pytestmark = pytest.mark.usefixtures("mem0_folder")
@@ -33,11 +33,12 @@ async def test_unavailable_server_is_retryable(tmp_path: Path) -> None:
     assert gone.value.retryable
 
 
+@pytest.mark.own_process("It kills Postgres.")
 async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> None:
     def source() -> str:
         return embedded_postgres.start_or_join(isolated_postgres)
 
-    async with Mem0Store(source, LocalEmbedder(), FixedClock(NOW), deadline_s=30) as memory_store:
+    async with Mem0Store(source, remembering_embedder(), FixedClock(NOW), deadline_s=30) as memory_store:
         await memory_store.write("ana", [make_memory("j1", "I like camping.")])
         os.kill(int((isolated_postgres / "data" / "postmaster.pid").read_text().splitlines()[0]), signal.SIGKILL)
 
@@ -46,6 +47,7 @@ async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> N
         assert sorted(texts(await memory_store.list_memories("ana"))) == ["I like camping.", "I own a tent."]
 
 
+@pytest.mark.own_process("It stops Postgres.")
 async def test_stopped_server_restarts_although_mem0_hid_the_lost_connection(isolated_postgres: Path) -> None:
     """Mem0's keyword search returns None on any error, so its caller never learns of a lost connection."""
 
@@ -81,6 +83,7 @@ asyncio.run(main())
 """
 
 
+@pytest.mark.own_process("Only the database can order two processes that share no lock.")
 @pytest.mark.slow
 async def test_two_processes_may_create_the_collection_at_once(postgres_folder: Path) -> None:
     server = embedded_postgres.start_or_join(postgres_folder)

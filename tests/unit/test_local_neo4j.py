@@ -7,6 +7,8 @@ import pytest
 from graph import local_neo4j
 from parley.system.processes import ServerFailed
 
+pytestmark = pytest.mark.own_process("It runs shell scripts that stand for Java and Maven.")
+
 
 @pytest.fixture
 def old_jar(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:

@@ -100,6 +100,7 @@ def test_the_client_and_the_citation_have_the_version_of_the_project() -> None:
     assert CLIENT["project"]["version"] == citation["version"] == PROJECT["version"]
 
 
+@pytest.mark.own_process("The copied client must be imported without the rest of the repository.")
 def test_client_distribution_has_every_module_that_it_imports(tmp_path: Path) -> None:
     assert [Requirement(line).name for line in CLIENT["project"]["dependencies"]] == ["httpx", "pydantic"]
     for name, target in CLIENT["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"].items():

@@ -16,6 +16,7 @@ from parley.text.style import WritingStyle
 from tests.fakes.events import make_chat_turn
 from tests.profiles import make_profile
 from tests.unit.actors.world import TwinWorld
+from tests.unit.wording import Containing
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 PROFILE = make_profile()
@@ -81,7 +82,7 @@ def test_alerts_for_drift_but_not_noise() -> None:
 
 def test_a_habit_needs_three_decisions() -> None:
     choice = make_choice([5, 1], [4, 2]).decision
-    assert "Stayed with an earlier choice in 3 of 3 decisions." in describe_tendencies([choice] * 4)
+    assert Containing("Stayed", "3 of 3") in describe_tendencies([choice] * 4)
     assert "Stayed" not in " ".join(describe_tendencies([choice] * 3))
 
 

@@ -238,12 +238,14 @@ async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_roo
     assert [source.id for source in note[len(limits) :]] == [ana.ids[FERRIES.id]]
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_a_long_brief_keeps_what_bears_on_the_topic(ana: Ana) -> None:
     brief = await (await ana.wake(FERRIES, VIOLIN)).informant.brief(PROJECT, "Which route?")
     assert [want.id for want in brief.wants] == [ana.ids[FERRIES.id]]
     assert brief.left_out == len(FILLERS) + 1
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
     def answer_if_short(data: dict[str, Any]) -> object:
         if len(str(data)) > 10_000:

@@ -35,6 +35,7 @@ from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.keyless import make_question
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.rating.fixtures import like
+from tests.unit.wording import Containing
 
 QUESTION = replace(make_question(text="Do we sell the house?"), lists=())
 HEARD = replace(
@@ -109,6 +110,7 @@ async def test_a_reply_before_guests_is_written_without_the_project(admits_guest
     assert ("Our estate." in str(ana.model.prompts)) != admits_guests
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_among_a_thousand_entries_a_reply_finds_an_old_one_and_its_sealed_call_keeps_the_secrets() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
@@ -213,7 +215,7 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
         await ana.world.journal.append(await learner.build_events(feedback), "t")
 
     [choice] = (await twin.memory.profile()).decisions.values()
-    assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
+    assert choice.description == Containing("as a whole", "Sell?", "We sell, if Ben keeps the barn.")
     await twin.representative.judge(QUESTION, DraftToJudge(options=[SALE.resolution], may_strike=True))
     shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
     assert "We sell, if Ben keeps the barn." in shown

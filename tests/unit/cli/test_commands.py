@@ -35,6 +35,7 @@ def test_every_command_has_help_and_json() -> None:
         assert any("--json" in parameter.opts for parameter in command.params), command.name
 
 
+@pytest.mark.own_process("Only a fresh interpreter shows what the command imports.")
 def test_help_imports_no_heavy_library() -> None:
     command = [sys.executable, "-X", "importtime", "-m", "serving", "--help"]
     result = subprocess.run(command, capture_output=True, text=True, check=True)

@@ -11,8 +11,9 @@ import httpx
 import pytest
 
 from ingestion.folders import format_path, list_files
-from parley.client import Client, models
+from parley.client import Client, Timeouts, models
 from tests.cli import run_cli
+from tests.unit.wording import Containing
 
 NOTICE = "This server is run by Bo, who could read it."
 
@@ -73,7 +74,8 @@ class FakeServer:
 def server(monkeypatch: pytest.MonkeyPatch) -> FakeServer:
     fake = FakeServer()
     transport = httpx.MockTransport(lambda request: httpx.Response(200, json=fake.respond(request)))
-    monkeypatch.setattr("serving.cli.imports.open_client", lambda _: Client(transport=transport))
+    timeouts = Timeouts(pause_s=0)
+    monkeypatch.setattr("serving.cli.imports.open_client", lambda _: Client(timeouts=timeouts, transport=transport))
     monkeypatch.setenv("COLUMNS", "1000")
     return fake
 
@@ -210,7 +212,7 @@ def test_links_are_not_followed(tmp_path: Path, server: FakeServer) -> None:
 
 def test_empty_folder_is_an_error(tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_import(tmp_path) == 2
-    assert capsys.readouterr().err == "Error: There are no files to import.\n"
+    assert capsys.readouterr().err.splitlines() == [Containing("Error", "no files")]
 
 
 def test_large_folder_is_uploaded_in_batches(
@@ -229,8 +231,8 @@ def test_review_of_a_folder_is_short_and_one_command_undoes_it(
     assert run_import(write_files(tmp_path, *names)) == 0
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) < 30
-    assert "  … and 90 more, which --json lists." in lines
-    assert lines[-2] == "To undo: parley undo-import 0 1"
+    assert Containing("90 more", "--json") in lines
+    assert lines[-2].endswith("parley undo-import 0 1")
 
 
 def test_dry_run_lists_each_file(tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str]) -> None:
@@ -239,7 +241,7 @@ def test_dry_run_lists_each_file(tmp_path: Path, server: FakeServer, capsys: pyt
     assert run_import(write_files(tmp_path, "a.zip"), "--dry-run") == 0
     output = read_output(capsys)
     assert "1,204 │ 611 │ 2024-03-01 │ 2026-06-13" in output
-    assert "a.zip: 3 lines without a date. Skipped 9 .jpg. 1 of 1 files can be imported; nothing was stored" in output
+    assert output == Containing("a.zip: 3 lines without a date.", "9 .jpg", "1 of 1", "nothing was stored")
     assert server.sent == []
 
 

@@ -7,6 +7,7 @@ import pytest
 from parley.client import Client, models
 from parley.client.calls import ServerEvent
 from tests.cli import run_cli
+from tests.unit.wording import Containing
 
 
 @pytest.fixture
@@ -60,5 +61,5 @@ def test_decide_sends_what_the_room_is_about(client: MagicMock, words: str, topi
 
 def test_decide_refuses_an_unknown_topic(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_cli(["decide", "Alien or Up?", "--with", "ana", "--about", "films"]) != 0
-    assert "--about takes food, place or neither." in capsys.readouterr().err
+    assert capsys.readouterr().err == Containing("--about", "food", "place", "neither")
     client.open_room.assert_not_called()

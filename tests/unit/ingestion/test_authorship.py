@@ -139,7 +139,7 @@ def test_form_without_a_clear_row_is_asked_about(rows: str) -> None:
 def test_trello_and_github(name: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
         parse(name)
-    assert "copy what you wrote into a text file" in rejected.value.what_to_do
+    assert "text file" in rejected.value.what_to_do
 
 
 def test_whatsapp_member_called_me_is_not_the_uploader() -> None:

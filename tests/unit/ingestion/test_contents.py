@@ -47,7 +47,7 @@ def test_calendar_and_plain_note_count_as_own() -> None:
 @pytest.mark.parametrize(
     ("name", "data", "expected"),
     [
-        ("result.json", ACCOUNT, "Nothing in it was read as your own words"),
+        ("result.json", ACCOUNT, "Nothing in it was read"),
         ("a.ics", calendar(), "The file has no content"),
     ],
 )

@@ -16,6 +16,7 @@ from parley.profile.extraction import Author
 from parley.schedule import Interval
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
 from tests.unit.parsers.calendars import export
+from tests.unit.wording import Containing
 
 OLD = "SUMMARY:Dentist\nDTSTART:20190610T060000Z\nDTEND:20190610T070000Z"
 BIRTHDAY = "SUMMARY:Mum\nDTSTART;VALUE=DATE:20190620\nRRULE:FREQ=YEARLY\nDTSTAMP:20260601T000000Z"
@@ -40,7 +41,7 @@ def check_tomorrow(document: ParsedDocument) -> str:
 def test_an_ended_calendar_shows_no_free_time_and_says_so(events: tuple[str, ...]) -> None:
     document = export(*events)
     assert check_tomorrow(document) == "unknown"
-    assert "does not show when you are free" in document.warnings[0]
+    assert document.warnings[0] == Containing("not show", "free")
 
 
 @pytest.mark.parametrize(

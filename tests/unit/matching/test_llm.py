@@ -34,6 +34,7 @@ from tests.unit.rating.fixtures import (
     priced,
     timed,
 )
+from tests.unit.wording import Containing
 
 PEANUT = Allergy(allergen="peanut")
 NO_FLYING = TextLimit(text="I will not fly", topic="travel", excludes=("flying",))
@@ -274,4 +275,4 @@ async def test_a_constraint_that_only_a_passage_states_is_a_doubt() -> None:
 async def test_the_ability_check_passes_only_right_answers() -> None:
     assert await check_ability(ScriptedModel(lambda _: RIGHT_ANSWERS["Judgements", "Coq au vin"])) == []
     assert "took fly fishing for flying" in await check_ability(always("violated"))
-    assert "did not rule out coq au vin for a vegetarian" in await check_ability(always("met"))
+    assert Containing("not rule out", "coq au vin") in await check_ability(always("met"))

@@ -23,6 +23,7 @@ def _put_with_size_limit(folder: Path, results: multiprocessing.Queue[tuple[str,
         results.put((str(error), error.retryable, STATUS_BY_CODE[error.code]))
 
 
+@pytest.mark.own_process("The limit on the size of files would hold for all of this process.")
 def test_full_disk_leaves_no_partial_file(tmp_path: Path) -> None:
     context = multiprocessing.get_context("spawn")
     results = context.Queue()

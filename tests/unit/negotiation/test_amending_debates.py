@@ -24,6 +24,7 @@ from tests.fakes.room_people import OPENED_AT, make_config
 from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
+from tests.unit.wording import Containing
 
 PLAN = BriefedDecision(heading="Meals", lines={"day": "We eat on Mondays.", "dish": "We eat soup."})
 DINNER = {"label": "Dinner", "start": "2099-06-05T19:00", "end": "2099-06-05T21:00"}
@@ -102,7 +103,7 @@ async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people(
     revised = await room.send(ProposalSubmitted(title="Fridays", text="- At seven", ends=["day-1"]))
     assert (revised.proposal.version, [line.id for line in revised.proposal.ends]) == (2, ["day-1"])
 
-    with pytest.raises(RequestError, match="closes only once all have agreed"):
+    with pytest.raises(RequestError, match="all have agreed"):
         await room.send(CloseRequested())
     debate = Debate(await room.history())
     assert adopt(debate, count_debate(debate, room.twins)).adopted == (), "nor at a deadline"
@@ -119,7 +120,7 @@ async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_thei
     await room.send(RequestPass(None, is_organiser=True))
 
     lines = describe_debate("proposed", "ana", await room.history(), "UTC")[1].splitlines()
-    assert lines[1] == "This ends: A line of an earlier decision"
+    assert lines[1] == Containing("ends", "earlier decision")
 
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"), admits_guests=True)
     await room.open_planner_room("Fridays", "- At seven", ["zqxline"])

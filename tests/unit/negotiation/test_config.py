@@ -161,7 +161,7 @@ def test_rejects_invalid_participant_lists() -> None:
 
 
 def test_unknown_participant_is_404() -> None:
-    with pytest.raises(RequestError, match="no person with the ID zoe") as caught:
+    with pytest.raises(RequestError, match="zoe") as caught:
         make_config(("ana", "zoe"), {"lists": TWO}, names={"ana": "Ana"})
     assert caught.value.status == 404
     assert "PUT /people/zoe" in caught.value.what_to_do

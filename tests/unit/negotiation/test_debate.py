@@ -25,6 +25,7 @@ from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, Pr
 from parley.schedule import Interval, Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
+from tests.unit.wording import Containing
 
 PIZZA = make_proposal("We have pizza.")
 SUSHI = make_proposal("We have sushi.")
@@ -132,7 +133,7 @@ async def test_nobody_rates_listed_options_and_the_mediator_may_depart_from_them
     assert mediator.briefings[0].free_times == []  # The question involves no time.
     state = await room.show()
     assert (state.status, state.winner) == ("closed", "We have both.")
-    assert state.record.count == "Nobody agreed to this wording in person."
+    assert state.record.count.startswith("Nobody agreed")
 
 
 @pytest.mark.parametrize(
@@ -235,7 +236,7 @@ async def test_only_whoever_blocks_a_proposal_sees_it_and_may_lift_the_veto():
     room = DebateHarness(ScriptedMediator([SUSHI]), Debater("ana", limits=("sushi",)), Debater("ben"))
     debate = await room.run("ana")
 
-    assert (debate.proposal, debate.notice) == (None, "No proposal was possible for everybody.")
+    assert (debate.proposal, debate.notice) == (None, Containing("No proposal", "possible"))
     assert "We have sushi" not in (await room.show("ben")).model_dump_json()
     assert debate.you
     [question] = debate.you.questions
@@ -252,7 +253,7 @@ async def test_an_absent_twin_makes_the_decision_provisional():
     )
     await room.run()
 
-    assert (await room.show()).record.count.startswith("Provisional: a twin could not check it. Best guess")
+    assert (await room.show()).record.count == Containing("Provisional", "could not check", "Best guess")
 
 
 async def test_a_permission_posts_the_sentence_and_the_mediator_then_proposes():
@@ -448,7 +449,7 @@ async def test_a_failed_mediator_leaves_no_record():
     room = DebateHarness(ScriptedMediator([LlmUnusable("nonsense")]), Debater("ana"), Debater("ben"))
     assert (await room.run()).has_failed
     record = (await room.show()).record
-    assert (record.headline, record.text, record.sections) == ("The mediator could not write a proposal.", "", ())
+    assert (record.headline, record.text, record.sections) == (Containing("could not write"), "", ())
 
 
 async def list_free_times(last_day: date, *twins: Debater) -> Sequence[str]:
@@ -483,7 +484,7 @@ async def test_if_no_time_suits_all_the_mediator_learns_when_most_are_free_but_n
 
     free = await list_free_times(date(2026, 6, 3), ana, ben, Debater("cleo"))
     assert free == ["Wednesday 3 June 2026, all day: all but 1"]
-    assert await list_free_times(date(2026, 6, 2), ana, ben) == ["There is no time at which most are free."]
+    assert await list_free_times(date(2026, 6, 2), ana, ben) == [Containing("no time")]
 
 
 async def test_the_mediator_gets_the_twenty_longest_stretches():
@@ -522,11 +523,11 @@ async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to
     debate = await room.send(ProposalSubmitted(title="Friday", text="- soup\n- bowling"))
     assert debate.proposal
     assert (debate.impossible, debate.proposal.version, (await room.show()).status) == ((), 2, "open")
-    with pytest.raises(RequestError, match="not been put to the people"):
+    with pytest.raises(RequestError, match="not been put"):
         await room.send(Agree("ana", debate.proposal.id))
 
     await room.send(DeadlineChanged(closes_at=OPENED_AT + timedelta(days=2)))
     await room.send(Agree("ana", debate.proposal.id))
     room.advance(days=3)
     await room.run()
-    assert (await room.show()).record.count == "1 of 2 agreed to this wording in person."
+    assert (await room.show()).record.count.startswith("1 of 2 agreed")

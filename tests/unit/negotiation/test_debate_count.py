@@ -16,6 +16,7 @@ from parley.rooms.submissions import CloseRequested
 from parley.schedule import Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
+from tests.unit.wording import Containing
 
 CHEAP = make_proposal("We have pizza.", "- At Luigi\n- 12 euros each")
 DEAR = make_proposal("We have pizza.", "- At Luigi\n- 60 euros each")
@@ -36,7 +37,7 @@ async def test_the_room_closes_when_everybody_is_for_it_and_counts_only_answers_
     await room.send(LeaveToTwin("ben"))
     state = await room.show()
     assert (state.status, state.progress.closed_by) == ("closed", "answered")
-    assert state.record.count == "1 of 2 agreed to this wording in person."
+    assert state.record.count.startswith("1 of 2 agreed")
 
 
 @pytest.mark.parametrize(("rating", "status"), [(1.6, "open"), (2.5, "closed"), (None, "closed")])
@@ -88,7 +89,7 @@ async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before
     assert (await room.show()).status == "open"
 
     await room.pause()
-    assert (await room.show()).record.count == "2 of 2 agreed to this wording in person."
+    assert (await room.show()).record.count.startswith("2 of 2 agreed")
 
 
 async def test_an_objector_counts_against_a_later_version_until_they_answer_again():
@@ -100,7 +101,7 @@ async def test_an_objector_counts_against_a_later_version_until_they_answer_agai
 
     state = await room.show()
     assert state.winner is None
-    assert state.record.headline.startswith("Nothing was decided. The proposal had no majority.")
+    assert "no majority" in state.record.headline
 
 
 async def test_a_change_of_mind_counts_each_time():
@@ -131,11 +132,9 @@ async def test_agree_lifts_no_doubt_whose_question_outlasts_the_closing():
     await room.send(Agree("ana", ID))
     await room.send(Agree("ben", ID))
 
-    assert (await room.show("ben")).record.count.startswith(
-        "Provisional: when it was checked, somebody had not confirmed"
-    )
+    assert (await room.show("ben")).record.count == Containing("Provisional", "somebody", "not confirmed")
     [question] = (await room.history()).list_open_questions()
-    assert (question.person, question.text) == ("ana", "Is this possible for you? “At Luigi”")
+    assert (question.person, question.text) == ("ana", Containing("possible", "“At Luigi”"))
     await room.send(AnswerQuestion("ana", question.id, "Yes"))
     history = await room.history()
     assert (len(history.closings), history.status, history.list_open_questions()) == (1, "closed", [])

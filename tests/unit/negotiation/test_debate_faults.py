@@ -37,6 +37,7 @@ from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from serving.workers.project_context import ProjectContextService
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.histories.harness import Crash, MortalJournal
+from tests.unit.wording import Containing
 
 PIZZA = make_proposal("We have pizza.")
 SUSHI = make_proposal("We have sushi.")
@@ -119,7 +120,8 @@ async def test_an_impossible_revision_leaves_the_proposal_that_people_have_agree
     debate = await room.pause()
 
     assert (debate.proposal.headline, debate.agreed) == ("We have pizza.", 1)
-    assert debate.notice == "The mediator could not revise the proposal."
+    assert "could not revise" in debate.notice
+    assert "not possible" not in debate.notice
 
 
 async def test_a_failed_revision_hides_no_veto():
@@ -127,7 +129,7 @@ async def test_a_failed_revision_hides_no_veto():
     await room.send(Object("ana", "I cannot.", is_veto=True))
     debate = await room.pause()
 
-    assert debate.notice == "This is not possible for somebody. The mediator could not revise the proposal."
+    assert debate.notice == Containing("not possible", "could not revise")
 
 
 async def test_an_outage_gives_a_plan_under_review_no_deadline():

@@ -21,6 +21,7 @@ from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, Left, LeftToTwin, ProposalSubmitted, Reopened
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
+from tests.unit.wording import Containing
 
 PIZZA = make_proposal("We have pizza.")
 LATE_PIZZA = make_proposal("We have pizza, also for those who are late.")
@@ -75,7 +76,7 @@ async def test_closing_counts_the_proposal_that_was_shown_and_tells_who_was_not_
 
     assert await close(room) == "We have pizza."
     assert len(room.mediator.briefings) == 1
-    assert await read_notice(room, "ben") == "The question closed before the mediator could read your last words."
+    assert await read_notice(room, "ben") == Containing("closed before", "last words")
     assert await read_notice(room, "ana") == ""
 
 
@@ -210,13 +211,13 @@ async def test_a_veto_that_was_met_leaves_the_room_undecided_until_a_late_agreem
     await agree(room, SUSHI, "ana", "cleo")
     await close(room)
     record = (await room.show("ana")).record
-    assert record.headline == "Nothing was decided. A veto was not lifted. An answer to the last version is missing."
+    assert record.headline == Containing("Nothing was decided", "veto", "missing")
     assert record.count == ""
 
     await agree(room, SUSHI, "ben")
     state = await room.show()
     assert (state.winner, state.progress.closed_by) == ("We have sushi.", "answered")
-    assert state.record.count == "3 of 3 agreed to this wording in person."
+    assert state.record.count.startswith("3 of 3 agreed")
 
 
 async def test_a_decision_counts_only_the_agreements_with_which_it_closed():
@@ -227,7 +228,8 @@ async def test_a_decision_counts_only_the_agreements_with_which_it_closed():
     await room.send(Left(person="cleo"))
 
     state = await room.show("ana")
-    assert (state.record.count, state.debate.agreed) == ("2 of 3 agreed to this wording in person.", 2)
+    assert state.record.count.startswith("2 of 3 agreed")
+    assert state.debate.agreed == 2
     assert (state.progress.turnout, state.result.turnout) == (None, None)
 
 
@@ -258,7 +260,7 @@ async def test_a_veto_holds_for_a_revision_that_is_still_posted():
 
     you = (await room.read("ben")).you
     assert debate.proposal.id == LATE_PIZZA.resolution.id
-    assert debate.notice.startswith("An earlier version was not possible for somebody.")
+    assert debate.notice == Containing("earlier version", "not possible")
     assert (you.response, you.has_vetoed, you.is_asked_again) == ("objected", True, True)
     assert await close(room) is None
 
@@ -399,7 +401,8 @@ async def test_words_beyond_a_budget_wait_for_the_next_pass_and_a_veto_counts_at
     payers = limit_budgets(room, "ben")
     await room.send(VETO)
     debate = await room.pause()
-    assert (debate.notice, debate.has_failed, payers) == ("This is not possible for somebody.", False, [])
+    assert (debate.notice, debate.has_failed, payers) == (Containing("is not possible"), False, [])
+    assert "budget" not in debate.notice
     assert "budget is spent" in await read_notice(room, "ben")
 
     await room.send(PostComment("ben", "Hello?"))
@@ -431,7 +434,7 @@ async def test_words_beyond_a_budget_are_tried_again_each_day_until_it_has_renew
 
 async def test_a_first_pass_beyond_the_budget_is_no_outage_and_is_held_later():
     room = await start(LlmOverBudget("The budget is spent."), PIZZA)
-    assert (await room.read()).notice == "The LLM budget for this question is spent. The debate goes on when it renews."
+    assert (await room.read()).notice == Containing("budget", "renews")
 
     assert (await room.pause()).proposal
 

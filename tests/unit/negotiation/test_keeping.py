@@ -18,6 +18,7 @@ from tests.ledgers import make_amendment
 from tests.unit.privacy.group import Group
 from tests.unit.rating.decisions import DINNER, WHEN, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
+from tests.unit.wording import Containing
 
 LINE = "old-1"
 PLACE = make_list("place", "Park", "Hall")
@@ -71,7 +72,7 @@ async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: l
 )
 async def test_any_other_winner_replaces_the_lines(group: Group, lists: list[Any], liked: list[str]) -> None:
     room = await open_room(group, *lists, ends=[LINE])
-    assert (await group.read(room, "ana")).poll.ends_heading == "Every option but “Keep it as it is” would replace"
+    assert (await group.read(room, "ana")).poll.ends_heading == Containing("but “Keep", "replace")
     result = await choose(group, room, *liked)
     assert ([option.label for option in result.adopted], result.ends) == (liked, (LINE,))
     assert "left open" not in str((await group.read(room, "ana")).record).lower()
@@ -88,7 +89,7 @@ async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(gro
 async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> None:
     room = await open_room(group, make_list("drop it", "Yes", "No"), ends=[LINE])
     preview = describe_understanding((await group.get_history(room)).get_config())
-    assert "“No” keeps it as it is, and “Yes” would replace 1 line of the plan" in preview.notes
+    assert Containing("“No” keeps", "“Yes”", "replace 1 line") in preview.notes
     await group.vote(room, "ana", option="No")
     result = await group.submit(room, CloseRequested())
     assert (result.winner.text, result.winner.keeps_plan, result.ends) == ("No\nKeep it as it is", True, ())

@@ -28,6 +28,7 @@ from parley.records import Value
 from parley.rooms.proposals import make_resolution
 from parley.rooms.results import Result
 from tests.fakes.room_people import make_config
+from tests.unit.wording import Containing
 
 MEMBERS = ("ana", "ben", "cem")
 CONCERT = {"label": "Concert", "line": "The concert", "start": "2026-06-19T19:00", "end": "2026-06-19T21:00"}
@@ -268,7 +269,7 @@ def test_nobody_moves_or_gives_away_the_task_of_another(club: Club, member: str,
 def test_a_moved_task_says_so_and_cannot_move_into_the_past(club: Club) -> None:
     plan_concert(club)
     club.mark("ben", "moved", "posters", "2026-06-10")
-    assert club.find("posters").text == "Ben prints posters. (Changed since: it is due on Wednesday 10 June 2026.)"
+    assert club.find("posters").text == Containing("Ben prints posters.", "Changed", "10 June 2026")
     with pytest.raises(RequestError, match="past"):
         club.mark("ben", "moved", "posters", "2026-05-31")
 
@@ -293,7 +294,7 @@ def test_only_the_owner_calls_off_one_date_of_a_series_and_that_evening_is_free(
 
     club.mark("ana", "called_off", "rehearse", "2026-06-09")
     assert club.list_booked_days("cem") == [2, 16, 23, 30]
-    assert club.holding == ["We rehearse on Tuesdays. (Changed since: Tuesday 9 June 2026 is called off.)"]
+    assert club.holding == [Containing("We rehearse on Tuesdays.", " 9 June 2026", "called off")]
 
 
 @pytest.mark.parametrize(

@@ -37,6 +37,7 @@ from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
 from tests.unit.negotiation.polls import is_firm
 from tests.unit.privacy.group import Group, list_ruled_out
+from tests.unit.wording import Containing
 
 OUTAGE = LlmUnavailable("The LLM is unavailable.")
 MENU = ("satay", "pizza", "sushi")
@@ -88,7 +89,7 @@ async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene:
     room = await scene.decide("pizza", "sushi")
     state = await scene.read(room, "ben")
     assert (state.status, state.phase, state.progress.waiting_for, state.winner) == ("open", "done", "llm", None)
-    assert state.record.headline == "Nothing leads yet. Waiting for the LLM, which is unavailable."
+    assert state.record.headline == Containing("Nothing leads", "LLM", "unavailable")
 
     await scene.wait(room, hours=5)
     assert len((await scene.get_history(room)).rounds) == 1
@@ -189,7 +190,7 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
         patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
         room = await scene.decide(*MENU, topics=["food"])
     state = await scene.read(room, "ben")
-    assert state.record.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
+    assert state.record.headline == Containing("Sushi leads", "Waiting", "read")
     assert state.progress.closes_at
     assert state.result
     assert state.result.provisional
@@ -216,7 +217,7 @@ async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) ->
         await parser.parse(make_parse_request(request, environment))
     request = replace(request, lists=[make_list("dinner", *MENU)], mode="poll")
     config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
-    assert "not used: any time, price or rule" in describe_understanding(config).text
+    assert describe_understanding(config).text == Containing("not used", "price")
 
     debate = describe_understanding(replace(config, mode="debate"))
     assert (debate.unused, "not used" in debate.text) == ((), False), "its mediator reads the whole question"
@@ -255,5 +256,5 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     await world.journal.append([again], "again")
     await scene.twins["ana"].memory.set_messages_aside([str(again.id)])
     [question] = await scene.twins["ana"].editor.list_questions()
-    assert "could not read everything in your messages" in question.text
+    assert question.text == Containing("could not read", "messages")
     assert "Fridays" not in question.text

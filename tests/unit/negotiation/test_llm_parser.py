@@ -12,6 +12,7 @@ from parley.attributes import TOPICS
 from parley.errors import LlmRefusal, LlmUnavailable, LlmUnusable, RequestError
 from parley.options import Facts
 from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice, parse
+from tests.unit.wording import Containing
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 ROMA = {"label": "Roma"}
@@ -140,8 +141,9 @@ async def test_given_options_never_get_each_others_facts() -> None:
 
 async def test_the_ability_check_names_what_a_model_missed() -> None:
     failures = await check_ability(ScriptedModel(choice(costing("Casa Verde", 30), costing("Lotus", 45)), {}))
-    assert "did not give each option its price" not in failures
-    assert {"did not give each option the time of the dinner", "missed the limit of one task each"} <= set(failures)
+    assert Containing("its price") not in failures
+    assert Containing("time of the dinner") in failures
+    assert Containing("one task each") in failures
 
 
 async def test_searches_are_bounded() -> None:

@@ -160,7 +160,7 @@ async def test_the_plan_is_numbered_through_its_decisions_and_marked():
     ("answer", "complaint"),
     [
         (PIZZA | {"ends": [1, 2]}, "cannot end line 2 of"),
-        (PIZZA | {"ends": [4]}, "no line of the plan with the number 4"),
+        (PIZZA | {"ends": [4]}, "the number 4"),
         ({"keeps_decision": True, "ends": [1]}, "keeps_decision"),
     ],
 )

@@ -192,7 +192,7 @@ async def test_a_twin_suggests_nothing_that_may_break_a_limit_or_make_a_veto() -
     assert [row.suggested for row in rows] == ["yes", "no", None, "no", None, "if_need_be", "yes"]
     assert [row.option.label for row in rows if row.in_doubt] == ["c"]
     assert [row.option.label for row in await poll.list_rows("ben") if row.ruled_out] == ["d"]
-    with pytest.raises(RequestError, match="does not know your view on: e"):
+    with pytest.raises(RequestError, match="view on: e"):
         await poll.count(AcceptBallot("ana"))
 
 

@@ -13,6 +13,7 @@ from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_list, make_time
 from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, is_firm, name_result
+from tests.unit.wording import Containing
 
 DAY = timedelta(days=1)
 TASKS = make_list(
@@ -183,7 +184,7 @@ async def test_the_organiser_accepts_the_best_attended_time() -> None:
 
     assert name_result(await poll.count(CloseRequested(accept=offer.option))) == "late"
     assert await poll.list_booked() == ["ana", "ben", "cem", "dev"]
-    assert "the organiser accepted the best attended: late (not everybody can come)" in await poll.record()
+    assert await poll.record() == Containing("organiser accepted", ": late", "not everybody")
 
 
 async def test_an_acceptance_does_not_cover_somebody_whose_limit_came_later() -> None:

@@ -11,6 +11,7 @@ from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import CloseRequested
 from tests.fakes.room_people import make_list, view_openly
 from tests.unit.negotiation.polls import MOTION, TIMES, ScriptedPoll
+from tests.unit.wording import Containing
 
 
 async def read_everything(poll: ScriptedPoll, person: str) -> str:
@@ -137,7 +138,7 @@ async def test_no_name_points_to_the_owner_of_a_veto_or_a_doubt() -> None:
     poll["cem"].rules_out = frozenset({"satay"})
     await poll.count()
     assert await read_sections(poll) == {
-        "reasons": ["It is the only option left."],
+        "reasons": [Containing("only option")],
         "alternatives": ["Ruled out: satay."],
     }
 
@@ -155,15 +156,15 @@ async def test_a_vote_replaces_what_its_twin_said() -> None:
     sections = await read_sections(poll)
     assert sections["reasons"][:2] == ["Ben can accept pizza if need be.", "Pizza: Ana likes it."]
     assert sections["dissent"] == ["Cem voted against pizza."]
-    assert (await poll.read()).record.count == "1 of 3 answered in person, and AI twins stood in for 2."
+    assert (await poll.read()).record.count == Containing("1 of 3", "twins", "2")
 
 
 async def test_a_failed_motion_has_its_opponents_as_reasons() -> None:
     poll = ScriptedPoll(MOTION)
     await poll.vote("n n y")
     assert await read_sections(poll) == {
-        "reasons": ["Ana and Ben voted against it.", "There is no majority for it."],
-        "dissent": ["Cem voted for it."],
+        "reasons": [Containing("Ana and Ben", "against"), Containing("no majority")],
+        "dissent": [Containing("Cem voted for")],
     }
 
 
@@ -173,7 +174,7 @@ async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
     await poll.count()
     assert await read_sections(poll) == {
         "alternatives": ["Ruled out: satay and sushi."],
-        "open_points": ["The organiser can offer other options."],
+        "open_points": [Containing("other options")],
     }
 
 

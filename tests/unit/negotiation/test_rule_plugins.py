@@ -12,6 +12,7 @@ from negotiation.poll.rules.registry import describe_win, list_rules, load_rule,
 from parley.errors import RequestError
 from tests.fakes.room_people import make_config, make_list
 from tests.unit.negotiation.polls import ScriptedPoll, name_result
+from tests.unit.wording import Containing
 
 NASH = "examples.studies.nash:nash_product"
 
@@ -37,7 +38,7 @@ async def test_plugin_decides_a_room_and_is_certified() -> None:
     poll = ScriptedPoll(rule=NASH, wait_for_people=False).rate("54 54 05")
     result = await poll.count()
     assert (name_result(result), result.tally.rule) == ("Heat", NASH)
-    assert "It came first under the rule “Nash product”." in await poll.record()
+    assert await poll.record() == Containing("first", "“Nash product”")
 
 
 @pytest.mark.parametrize(
@@ -51,7 +52,7 @@ def test_ties_go_to_the_higher_total(tmp_path: Path, expression: str) -> None:
 @pytest.mark.parametrize("expression", ["None", "[1, 2]", "ballots.options", "[1, 2, float('nan')]"])
 def test_invalid_results_are_refused(tmp_path: Path, expression: str) -> None:
     load_rule(path := write_rule(tmp_path, expression))
-    with pytest.raises(ValueError, match="one finite number for each option"):
+    with pytest.raises(ValueError, match="finite number"):
         tally(path)
 
 

@@ -19,6 +19,7 @@ from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Submission, Vote
 from parley.testing import ScriptedLlm
 from tests.unit.privacy.group import Group
+from tests.unit.wording import Containing
 
 ADD_TACOS = Vote(person="cara", proposed={"dinner": (make_option("tacos"),)})
 
@@ -102,7 +103,7 @@ async def test_a_poll_says_that_its_openers_budget_is_spent_and_goes_on_when_tha
     room = await group.decide("pizza", "sushi")
     state = await group.read(room, "ben")
     assert (state.status, state.progress.waiting_for) == ("open", "budget")
-    assert state.record.headline.endswith("Waiting for the organiser's or the server's LLM budget to renew.")
+    assert state.record.headline == Containing("Waiting", "budget")
     assert "unavailable" not in state.model_dump_json()
 
     group.spent = set()

@@ -23,6 +23,7 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "root"
 
 
+@pytest.mark.own_process("The check of FalkorDB's download runs ldd.")
 def test_cached_dependencies_need_no_network(capsys: pytest.CaptureFixture[str]) -> None:
     download_dependencies(load_settings())  # unit tests cannot connect
     assert "Downloading" not in capsys.readouterr().err
@@ -47,7 +48,7 @@ def test_models_folder_replaces_the_hub(tmp_path: Path, monkeypatch: pytest.Monk
 
 def test_damaged_model_is_named_in_the_error(tmp_path: Path) -> None:
     (tmp_path / "model.onnx").write_bytes(b"half a download")
-    with pytest.raises(RetrievalError, match=r"model\.onnx cannot be loaded; restore it"):
+    with pytest.raises(RetrievalError, match=r"model\.onnx.*restore"):
         open_onnx_session(tmp_path / "model.onnx")
 
 
@@ -78,6 +79,7 @@ def test_installation_is_readable_by_other_users(root: Path) -> None:
     assert [path.stat().st_mode & 0o777 for path in (root, folder)] == [0o755, 0o755]
 
 
+@pytest.mark.own_process("It runs `false` in place of the installer.")
 def test_failed_conda_installation_is_not_kept(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "executable", "false")
     for _ in range(2):

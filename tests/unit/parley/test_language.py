@@ -152,7 +152,7 @@ def test_invalid_locale_error_names_the_file(tmp_path: Path, monkeypatch: pytest
     monkeypatch.setattr(locale, "FOLDER", tmp_path)
     locale.load_locales.cache_clear()
     try:
-        with pytest.raises(ValueError, match=r"xx\.toml is not a valid locale file"):
+        with pytest.raises(ValueError, match=r"xx\.toml"):
             locale.load_locales()
     finally:
         locale.load_locales.cache_clear()

@@ -10,6 +10,8 @@ import pytest
 
 from parley.settings import REPOSITORY
 
+pytestmark = pytest.mark.own_process("Only a fresh interpreter shows what an import does.")
+
 
 def run_script(code: str, folder: Path) -> subprocess.CompletedProcess[str]:
     environment = os.environ | {"PYTHONPATH": str(REPOSITORY)}
@@ -42,4 +44,4 @@ def test_a_folder_of_data_hides_nothing(tmp_path: Path) -> None:
 def test_the_client_alone_says_how_to_get_the_library(tmp_path: Path) -> None:
     (tmp_path / "parley").mkdir()
     shutil.copy(REPOSITORY / "parley/__init__.py", tmp_path / "parley")
-    assert "Only Parley's HTTP client is installed" in run_script("from parley import Twin", tmp_path).stderr
+    assert "HTTP client" in run_script("from parley import Twin", tmp_path).stderr

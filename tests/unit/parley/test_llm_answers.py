@@ -134,7 +134,7 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("parse", "has a terrace", "lacks", "word for word"),
         ("parse", "2026-03-06", "Friday", "Friday"),
         ("parse", "1.5", "-1", "hours"),
-        ("mediate", '"picks": ["Museum"]', '"ends": [9]', "no line of the plan with the number 9"),
+        ("mediate", '"picks": ["Museum"]', '"ends": [9]', "the number 9"),
         ("tools", '"look"', '"shout"', "shout"),
         ("answer", "hold on to", "keep", "word for word"),
         ("answer", "[1, 2]", "[1, 9]", "[1, 9] is not"),

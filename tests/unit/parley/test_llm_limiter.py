@@ -3,6 +3,7 @@
 import asyncio
 import json
 import random
+import ssl
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -65,6 +66,8 @@ class DictCache:
 def provider(monkeypatch: pytest.MonkeyPatch) -> SimulatedProvider:
     provider = SimulatedProvider()
     monkeypatch.setattr(httpx2.AsyncHTTPTransport, "handle_async_request", lambda _, request: provider.respond(request))
+    # Each client would load all certificates.
+    monkeypatch.setattr("httpcore2.default_ssl_context", lambda **_: ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
     return provider
 
 

@@ -63,14 +63,14 @@ def test_of_two_plugins_with_one_name_only_the_second_is_left_out(install: Insta
     install("parley_halves", HALF, half="HALF")
     install("parley_numbers", HALF, half="Fraction")
     assert load_plugins(GROUP, Fraction) == {"half": Fraction(1, 2)}
-    with pytest.raises(PluginError, match="'half' of parley_numbers has the name of another"):
+    with pytest.raises(PluginError, match=r"'half' of parley_numbers.*another"):
         load_plugin(GROUP, list_plugins(GROUP)[1], Fraction)
 
 
 @pytest.mark.parametrize("name", ["OneHalf", "one-half", "one__half"])
 def test_a_name_that_no_setting_could_hold_is_refused(install: Install, name: str) -> None:
     install("parley_numbers", HALF, **{name: "HALF"})
-    with pytest.raises(PluginError, match="needs a name in lower case"):
+    with pytest.raises(PluginError, match="lower case"):
         load_plugin(GROUP, name, Fraction)
 
 

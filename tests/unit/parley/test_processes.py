@@ -4,7 +4,6 @@ import os
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterator
@@ -15,6 +14,8 @@ import pytest
 
 from parley.system import processes
 from parley.system.processes import LaunchSpec, ProcessId, ServerFailed, SharedServer
+
+pytestmark = pytest.mark.own_process("Starting and stopping processes is the subject.")
 
 
 def _probe(sockets: Path) -> bool:
@@ -180,7 +181,7 @@ def test_kill_session_reaches_orphans() -> None:
 
 
 def test_zombie_is_not_running() -> None:
-    with subprocess.Popen([sys.executable, "-c", "pass"], stdout=subprocess.PIPE) as child:
+    with subprocess.Popen(["true"], stdout=subprocess.PIPE) as child:
         assert child.stdout is not None
         child.stdout.read()  # until it has ended
         os.waitid(os.P_PID, child.pid, os.WEXITED | os.WNOWAIT)

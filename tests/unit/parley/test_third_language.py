@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from parley.settings import REPOSITORY
 
 IMPORTS = """
@@ -26,6 +28,7 @@ EXPECTED = {
 }
 
 
+@pytest.mark.own_process("The parsers compile their patterns from the locales when they are imported.")
 def test_new_locale_file_is_used_by_all_parsers(tmp_path: Path) -> None:
     shutil.copytree(REPOSITORY / "parley", tmp_path / "parley")
     shutil.copy(Path(__file__).with_name("nl.toml"), tmp_path / "parley" / "text" / "locales")

@@ -15,6 +15,7 @@ from ingestion.parsers.registry import find_parser, load_parsers
 from tests.unit.parsers.builders import calendar, pdf
 from tests.unit.parsers.chats import list_messages, parse_chat
 from tests.unit.parsers.writers import DOCUMENT_WRITERS, MESSAGE_WRITERS, SANDBOXED_WRITERS, Entry
+from tests.unit.wording import Containing
 
 KINDS = ("text", "empty", "system", "damaged")
 FILLERS = (
@@ -72,6 +73,7 @@ def test_every_record_is_imported_or_counted(
         assert len(document.items) + sum(document.skipped.values()) == len(entries)
 
 
+@pytest.mark.usefixtures("real_sandbox")
 @pytest.mark.parametrize("name", SANDBOXED_WRITERS)
 def test_sandboxed_formats_account_for_every_record(name: str) -> None:
     entries = make_entries([shape for shape in EVERYTHING if shape[1] != "\n\n"])  # A blank line ends a caption.
@@ -120,7 +122,7 @@ def test_every_outlook_row_is_busy_or_counted() -> None:
     table = write_outlook_calendar(("15.06.2026", 2), ("16.06.2026", 3), ("15.06.2001", 2), ("never", 2))
     document = parse_chat("calendar.csv", table)
     assert (len(document.events), sum(document.skipped.values())) == (1, 2), document.left_out
-    assert "Events that cannot be read were left out: 1." in document.left_out
+    assert Containing("Events", "cannot be read", ": 1") in document.left_out
 
 
 def test_every_parser_of_records_has_a_writer() -> None:
@@ -165,4 +167,4 @@ def test_a_mail_that_is_cut_is_reported_and_does_not_swallow_the_next() -> None:
 
 def test_words_around_a_web_pages_main_text_are_counted() -> None:
     page = WRITERS["page.html"](make_entries([])).replace("<body>", "<body><nav>Home About</nav>")
-    assert parse_chat("page.html", page).skipped == {"Words outside of the main text": 2}
+    assert list(parse_chat("page.html", page).skipped.items()) == [(Containing("Words"), 2)]

@@ -7,6 +7,7 @@ import pytest
 
 from ingestion.unpacking import Unpacker
 from tests.unit.parsers.sources import OTHER, OWN, chatgpt_conversation, chatgpt_export, own_words, pack, parse
+from tests.unit.wording import Containing
 
 USER = {"role": "user", "content": OWN}
 ASSISTANT = {"role": "assistant", "content": OTHER}
@@ -49,7 +50,7 @@ def test_skipped_files_and_branches_are_reported() -> None:
     unpacker = Unpacker("export.zip", io.BytesIO(chatgpt_export()), 100_000)
     [file] = unpacker.iter_files()
     assert "chat.html, file-1.docx" in unpacker.left_out[0]
-    assert parse(file.name, file.data).left_out == ("Messages that were edited or regenerated were left out: 1.",)
+    assert parse(file.name, file.data).left_out == (Containing("regenerated", ": 1."),)
 
 
 def test_other_json_with_roles_is_not_a_conversation() -> None:

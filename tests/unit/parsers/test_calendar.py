@@ -259,6 +259,7 @@ def test_unreadable_event_does_not_affect_others() -> None:
     assert "a" in {event.uid for event in document.events}
 
 
+@pytest.mark.usefixtures("real_sandbox")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "event",
@@ -299,6 +300,7 @@ def test_common_rules_are_cheap(rule: str) -> None:
     assert estimate_expansion_steps("c.ics", text, 2027) < 30_000
 
 
+@pytest.mark.usefixtures("real_sandbox")
 @pytest.mark.slow
 def test_impossible_date_is_expanded_in_sandbox() -> None:
     never = "UID:n\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z\nRRULE:FREQ=WEEKLY;BYMONTH=2;BYMONTHDAY=30"

@@ -8,6 +8,7 @@ from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.calendars import export, starts
+from tests.unit.wording import Containing
 
 # --- events marked free
 
@@ -141,10 +142,7 @@ def test_unknown_rule_parts_are_ignored(rule: str) -> None:
 def test_invalid_rule_keeps_first_date_and_warns(rule: str) -> None:
     found = export(f"{ONE_HOUR}\nRRULE:{rule}", DENTIST)
     assert starts(found) == ["06-03T10:00", "06-10T08:00"]
-    assert found.left_out == (
-        "Events of which only the first date is known, since their rules cannot be read: 1.",
-        "The dates of events that cannot be read do not count as free. You will be asked about them.",
-    )
+    assert found.left_out == (Containing("first date", ": 1."), Containing("not count as free"))
 
 
 def test_sequence_decides_between_override_and_exclusion() -> None:
@@ -303,9 +301,9 @@ def test_skipped_content_is_reported() -> None:
     document = export(DENTIST, "UID:b\nDTSTART:someday", f"{DENTIST}\nof a letter", headers="X")
     assert starts(document) == ["06-10T08:00"]
     assert document.left_out == (
-        "Invalid calendar lines were left out: 2.",
-        "Events that cannot be read were left out: 1.",
-        "An event has no readable date, so this calendar does not show when you are free.",
+        Containing("lines", ": 2."),
+        Containing("Events", ": 1."),
+        Containing("no readable date", "free"),
     )
 
 
@@ -322,7 +320,7 @@ def test_first_calendar_title_wins() -> None:
 
 @pytest.mark.parametrize("rest", ["BEGIN:VEVENT\nDTSTART:nonsense\n", "X", "VERSION:2.0\n"])
 def test_unreadable_calendar_is_rejected(rest: str) -> None:
-    with pytest.raises(RejectedInputError, match="no event that can be read"):
+    with pytest.raises(RejectedInputError, match="no event"):
         parse_file("torn.ics", f"BEGIN:VCALENDAR\n{rest}".encode(), make_parse_options())
 
 

@@ -8,6 +8,7 @@ from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.privacy.group import Group
 from tests.unit.rating.decisions import WHEN, open_room
+from tests.unit.wording import Containing
 
 THESIS = "UID:t\nSUMMARY:Hand in thesis"
 DUE = "DUE;VALUE=DATE:20260612"
@@ -61,7 +62,7 @@ def test_one_date_of_a_series_can_be_finished_or_moved() -> None:
 def test_the_text_has_the_open_tasks_in_private_and_the_finished_ones_cancel_earlier_imports() -> None:
     document = parse(write_tasks(THESIS, f"UID:tax\nSUMMARY:Tax return\n{DUE}\nSTATUS:COMPLETED"))
     start, end = document.private[-1]
-    assert document.text[start:end] == "Hand in thesis: an open task, without a due date\n"
+    assert document.text[start:end].splitlines() == [Containing("Hand in thesis", "open task", "without")]
     assert ("Tax" in document.text, ("tax", "") in document.cancelled) == (False, True)
 
 

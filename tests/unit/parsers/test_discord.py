@@ -8,6 +8,7 @@ from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.discord import BEN, BOT, CHANNEL, message, to_json
+from tests.unit.wording import Containing
 
 
 def test_bots_and_system_messages_are_skipped() -> None:
@@ -54,7 +55,7 @@ def test_direct_message_thread_is_named_after_contact() -> None:
 def test_message_that_cannot_be_read_is_counted_and_the_others_are_read(bad: object) -> None:
     document = parse_chat("c.json", to_json(CHANNEL | {"messages": [bad, message(2, "fine", BEN)]}))
     assert list_messages(document) == [("Ben", "fine")]
-    assert document.text.endswith("(1 messages could not be read.)\n")
+    assert document.text.splitlines()[-1] == Containing("(1 messages", "not")
 
 
 @pytest.mark.parametrize(

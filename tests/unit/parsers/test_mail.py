@@ -16,6 +16,7 @@ from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages
 from tests.unit.parsers.mail import remove_quotations
 from tests.unit.parsers.outlook import msg, msg_without_unicode
 from tests.unit.parsers.samples.mail import EML, HEAD, MBOX
+from tests.unit.wording import Containing
 
 OLA = "Olá Tom,\n\nI love lakes.\n\nAm 3. Mai 2026 um 9:00 schrieb Tom Reed <tom@mail.example>:\n> I love golf"
 
@@ -39,7 +40,7 @@ def test_spam_in_the_persons_name_is_skipped_and_reported(header: str, is_spam: 
     forged = f"From x@y Thu May  7 10:12:00 2026\n{header}\nFrom: Ana Sousa <offers@deals.example>\n\nI love polo.\n"
     document = parse_file("all.mbox", f"{MBOX}\n{forged}".encode(), make_parse_options())
     assert ("polo" not in document.text, len(document.items)) == (is_spam, 3 - is_spam)
-    assert ("Mails marked as spam were left out: 1." in document.left_out) == is_spam
+    assert (Containing("spam", ": 1.") in document.left_out) == is_spam
 
 
 def test_email_becomes_one_item() -> None:

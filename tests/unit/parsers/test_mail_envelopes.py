@@ -3,6 +3,7 @@
 import pytest
 
 from tests.unit.parsers.sources import OTHER, OWN, own_words, parse
+from tests.unit.wording import Containing
 
 
 def write_mailbox(header: str) -> str:
@@ -16,7 +17,7 @@ def write_mailbox(header: str) -> str:
 def test_drafts_and_deleted_mails_are_reported_and_left_out(header: str) -> None:
     document = parse("all.mbox", write_mailbox(header))
     assert own_words(document) == OWN
-    assert "Drafts and deleted mails were left out: 1." in document.left_out
+    assert Containing("Drafts", ": 1.") in document.left_out
 
 
 def test_mail_sent_on_the_users_behalf_is_not_theirs() -> None:

@@ -34,6 +34,7 @@ def make_encrypted_pdf(user_password: str, method: str = "AES-256") -> bytes:
     return out.getvalue()
 
 
+@pytest.mark.usefixtures("real_sandbox")
 def test_each_pages_byte_range_holds_its_text() -> None:
     document = parse_file("a.pdf", pdf(["I love ramen.", "I hate fog."]), make_parse_options())
     data = document.text.encode()
@@ -70,6 +71,7 @@ def test_damaged_pdf_is_rejected_and_not_a_crash() -> None:
     assert rejection.value.code == "malformed"
 
 
+@pytest.mark.usefixtures("real_sandbox")
 def test_page_tree_that_loops_is_rejected() -> None:
     looped = pdf(["a"]).replace(b"/Kids [4 0 R]", b"/Kids [2 0 R]")
     with pytest.raises(RejectedInputError) as rejection:
@@ -142,6 +144,7 @@ def bomb() -> bytes:
     return b"".join(packer.compress(part) for _ in range(1_000)) + packer.flush()
 
 
+@pytest.mark.usefixtures("real_sandbox")
 @pytest.mark.slow
 @pytest.mark.parametrize("packed", [1, 2])
 def test_decompression_bomb_is_rejected(packed: int, bomb: bytes) -> None:
@@ -151,6 +154,7 @@ def test_decompression_bomb_is_rejected(packed: int, bomb: bytes) -> None:
     assert rejection.value.code == "too_large"
 
 
+@pytest.mark.usefixtures("real_sandbox")
 def test_deep_nesting_is_rejected() -> None:
     nested = with_stream(zlib.compress(b"[" * 100_000 + b"BT /F1 9 Tf (a) Tj ET"))
     with pytest.raises(RejectedInputError) as rejection:
@@ -158,6 +162,7 @@ def test_deep_nesting_is_rejected() -> None:
     assert rejection.value.code in ("malformed", "too_large", "no_text")
 
 
+@pytest.mark.usefixtures("real_sandbox")
 def test_recursive_xobject_yields_no_text() -> None:
     looped = pdf(["x"]).replace(b"(x) Tj", b"/X Do  ").replace(b"/Font <<", b"/XObject << /X 5 0 R >> /Font <<")
     looped = looped.replace(b"<< /Length", b"<< /Type /XObject /Subtype /Form /Length")

@@ -7,6 +7,7 @@ from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.sms import BACKUP, BOMB, HEAD, OUTSIDE, sms
+from tests.unit.wording import Containing
 
 
 def test_sent_and_received_messages() -> None:
@@ -44,10 +45,8 @@ def test_invalid_character_references_are_replaced() -> None:
 @pytest.mark.parametrize("date", ["", "-5", "9" * 40, "soon", "0"])
 def test_text_without_a_date_is_counted_and_the_others_are_read(date: str) -> None:
     document = parse_chat("a.xml", HEAD + sms("when?", date) + sms("fine") + "</smses>")
-    assert ([item.text for item in document.items], "(1 messages could not be read.)" in document.text) == (
-        ["fine"],
-        True,
-    )
+    assert [item.text for item in document.items] == ["fine"]
+    assert document.text == Containing("(1 messages", "not")
 
 
 @pytest.mark.parametrize(

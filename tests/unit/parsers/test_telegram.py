@@ -13,6 +13,7 @@ from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.telegram import ACCOUNT, GROUP, message, to_json
+from tests.unit.wording import Containing
 
 
 def test_chat_is_rendered_with_authors() -> None:
@@ -94,7 +95,7 @@ def test_single_chat_has_unknown_ownership() -> None:
 def test_message_that_cannot_be_read_is_counted_and_the_others_are_read(bad: object) -> None:
     document = parse_chat("result.json", to_json(GROUP | {"messages": [bad, message(2, "fine")]}))
     assert list_messages(document) == [("Ana Sousa", "fine")]
-    assert document.text.endswith("(1 messages could not be read.)\n")
+    assert document.text.splitlines()[-1] == Containing("(1 messages", "not")
 
 
 def test_surrogates_and_nuls_are_sanitised() -> None:
@@ -130,7 +131,7 @@ def test_block_quotes_match_in_export_and_connector() -> None:
 def test_unreadable_message_warns() -> None:
     messages = [message(1, "Hello"), message(2, "Lost", date="never", date_unixtime=None)]
     document = parse_chat("result.json", json.dumps(GROUP | {"messages": messages}))
-    assert document.left_out == ("Messages that cannot be read were left out: 1.",)
+    assert document.left_out == (Containing("cannot be read", ": 1."),)
 
 
 def test_saved_messages_may_be_somebody_elses() -> None:

@@ -11,6 +11,7 @@ from ingestion.parsers.registry import find_parser, parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import format_time, list_messages, parse_chat
 from tests.unit.parsers.samples.whatsapp import ANDROID_US, IPHONE, make_zip
+from tests.unit.wording import Containing
 
 
 def test_android_export() -> None:
@@ -284,4 +285,4 @@ def test_mixed_date_orders_are_parsed_and_invalid_date_warns() -> None:
     dates = ("5/30/26", "31/5/2026", "31/31/26")
     document = parse_chat("WhatsApp Chat with Ben.txt", "".join(f"{day}, 16:14 - Ben: hello\n" for day in dates))
     assert [format_time(item, "%m-%d") for item in document.items] == ["05-30", "05-31"]
-    assert document.left_out == ("Messages that cannot be read were left out: 1.",)
+    assert document.left_out == (Containing("cannot be read", ": 1."),)

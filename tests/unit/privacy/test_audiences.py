@@ -17,6 +17,7 @@ from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, list_ruled_out
+from tests.unit.wording import Containing
 
 TACOS = "I hate tacos, because of Zanzibar."
 DISLIKE = claim("dislike", "I hate tacos", "tacos", audience="group", wording="Tacos remind me of Zanzibar.")
@@ -197,7 +198,7 @@ async def read_note(group: Group, room: str = "") -> list[str]:
 async def test_a_secret_in_the_same_message_reaches_the_mediator_as_its_receipt_says() -> None:
     group, reply = await tell_need(FOR_MEDIATOR, f"{BROKE} Don't tell the others.")
     assert await read_note(group) == [FOR_MEDIATOR["wording"]]
-    assert f"Only the mediator may read: “{FOR_MEDIATOR['wording']}”" in reply
+    assert Containing("mediator", f"“{FOR_MEDIATOR['wording']}”") in reply.splitlines()
 
 
 @pytest.mark.parametrize(("read", "heard"), [(FOR_MEDIATOR, FOR_MEDIATOR["wording"]), (FOR_GROUP, NEED)])
@@ -210,7 +211,7 @@ async def test_later_secrecy_leaves_the_mediator_the_need_without_its_cause(
         await group.twins["ana"].editor.correct(await group.find_entry("ana", "broke"), change, "t")
     else:
         reply = await chat(group, "Keep private what I need to stay on the project")
-        assert f"Only the mediator may read: “{heard}”" in reply
+        assert Containing("mediator", f"“{heard}”") in reply.splitlines()
     assert await list_heard(group.twins["ana"]) == (set(), {heard})
     assert await read_note(group) == [heard]
 

@@ -28,6 +28,8 @@ from tests.profiles import make_entry
 from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.privacy.group import Group
 
+pytestmark = pytest.mark.usefixtures("numbered_fillers")
+
 LIMITS = [f"No stairs at house {number:03}" for number in range(40)]
 
 
@@ -67,7 +69,6 @@ def make_likes(numbers: range) -> list[ProfileEntry]:
     return likes
 
 
-@pytest.mark.slow
 async def test_a_check_reads_few_entries_but_all_limits_and_all_that_the_mediator_has_heard() -> None:
     limits = [make_entry(TextLimit(text=text), stated_at=NOW, valid_from=NOW, audience="self") for text in LIMITS]
     group = await Group.create(ana=[*make_likes(range(960)), *limits], ben=make_likes(range(1)))
@@ -114,7 +115,6 @@ async def test_a_check_reads_few_entries_but_all_limits_and_all_that_the_mediato
     assert all(entry.value.subject in str(model.calls[-1][1]["evidence"]) for entry in spoken)
 
 
-@pytest.mark.slow
 async def test_a_check_is_brief_only_after_a_note_and_keeps_the_secrets_of_a_full_one() -> None:
     group = await Group.create(ana=make_likes(range(1_000)))
     model = Listener()

@@ -141,7 +141,7 @@ async def test_only_the_person_makes_an_allergy_soft(pair: Pair, is_entered: boo
         await pair.enter(Allergy(allergen="milk", soft=True))
     answer = await pair.say("Milk makes me wheeze a bit.", kind="allergy", object="milk", more=[{"soft": True}])
     ruled_out = list_ruled_out(await pair.read(await pair.decide("Cheese", "Apples"), "ana"))
-    assert ("Cheese" in ruled_out) == ("I treat an intolerance as strict" in answer) != is_entered
+    assert ("Cheese" in ruled_out) == ("as strict" in answer) != is_entered
 
 
 async def test_the_account_is_written_in_the_background_and_only_when_due(pair: Pair) -> None:

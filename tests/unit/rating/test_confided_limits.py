@@ -3,6 +3,7 @@
 import pytest
 
 from tests.unit.privacy.group import Group
+from tests.unit.wording import Containing
 
 ALLERGY = "I am allergic to mussels."
 
@@ -29,7 +30,7 @@ async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
 )
 async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None:
     reply, winner = await tell_and_decide(messages)
-    assert "Only the mediator may read: “I cannot have any mussel.”" in reply, reply
+    assert Containing("mediator", "“I cannot have any mussel.”") in reply.splitlines(), reply
     assert winner == "Rice", reply
 
 

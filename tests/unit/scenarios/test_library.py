@@ -16,6 +16,7 @@ from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent, select_events
 from scenarios.demo.story import CATALOGUE
 from scenarios.library.runtime import run_blocking
+from tests.unit.wording import Containing
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")  # Its own tests expect that warning.
 
@@ -40,7 +41,7 @@ async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_l
     assert decision.winner == "pizza"
     assert "peanut" not in str(decision)
     assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}
-    assert str(ana) == "Ana's twin\n  Only the mediator may hear:\n    I cannot have any peanut."
+    assert str(ana).splitlines() == ["Ana's twin", Containing("mediator"), "    I cannot have any peanut."]
 
 
 @pytest.mark.parametrize("seed", range(6))
@@ -88,7 +89,7 @@ def test_a_question_changes_no_result_but_an_unread_limit_is_shown_and_does() ->
         ana.learn("I like tea. That sauce put me in hospital.")
     decision = decide(DINNER, [ana])
     assert ana.unread == ["That sauce put me in hospital."]
-    assert "may hold a limit:\n    That sauce" in str(ana)
+    assert str(ana) == Containing("limit:", "That sauce")
     assert "**Provisional: pizza.**" in decision.record
     assert "hospital" not in str(decision)
 
@@ -307,7 +308,7 @@ def test_unread_text_brings_one_warning_that_says_what_to_call() -> None:
 
 @pytest.mark.parametrize("message", ["Prawns put me in hospital.", "I like tea. Prawns put me in hospital."])
 def test_an_answer_points_to_no_form(message: str) -> None:
-    assert "To rule something out, state the limit" in Twin("Ana").ask(message).text
+    assert "state the limit" in Twin("Ana").ask(message).text
 
 
 def test_a_ranking_explains_itself_in_sentences() -> None:

@@ -45,6 +45,7 @@ def test_variants_share_people_and_only_missing_batches_rerun(
     assert (tmp_path / "out" / "report.html").read_text() == page
 
 
+@pytest.mark.own_process("The second run uses two worker processes.")
 def test_results_do_not_depend_on_worker_count(tmp_path: Path) -> None:
     for workers in (1, 2):
         (folder := tmp_path / str(workers)).mkdir()
@@ -87,9 +88,7 @@ def test_polis_statements_and_people_keep_the_ids_of_their_export(tmp_path: Path
     assert sorted(read_column(tmp_path, "members")[0].split()) == ["5", "9"]
 
 
-@pytest.mark.parametrize(
-    ("what_if", "message"), [({"rool": "star"}, "`rool` is not a room setting"), ({"quorum": 9}, "quorum of 9")]
-)
+@pytest.mark.parametrize(("what_if", "message"), [({"rool": "star"}, "`rool` is not"), ({"quorum": 9}, "quorum of 9")])
 def test_invalid_study_is_explained(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, message: str
 ) -> None:

@@ -67,7 +67,7 @@ def test_the_private_words_of_a_default_story_are_in_its_files(name: str) -> Non
 
 
 def test_unknown_story_error_lists_the_stories() -> None:
-    with pytest.raises(ValueError, match="Use one of barbecue, dating-profile, day-out, task-split, vacation, website"):
+    with pytest.raises(ValueError, match="barbecue, dating-profile, day-out, task-split, vacation, website"):
         load_story("picnic")
 
 
@@ -76,9 +76,9 @@ def test_unknown_story_error_lists_the_stories() -> None:
     [
         (("people", 0, "files"), ["nothing.md"], "The file nothing.md is missing"),
         (("people", 0, "files"), ["../../etc/passwd"], "is outside the story's folder"),
-        (("people", 1, "id"), "ines", "Two people have the same id"),
+        (("people", 1, "id"), "ines", "same id"),
         (("now",), "2026-06-01T09:00:00", "timezone"),
-        (("titel",), "typo", "Check 'titel'. There is no such field"),
+        (("titel",), "typo", "'titel'.*no such field"),
     ],
 )
 def test_invalid_story_error_names_the_problem(

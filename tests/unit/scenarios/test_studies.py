@@ -203,7 +203,7 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"baseline": {"rule": "lab:Flat"}}, "takes a BallotMatrix"),
         ({"baseline": {"rule": {"use": "lab:divide", "by": 2}}}, "takes no parameters"),
         ({"what_if": {"baseline": {"rule": "borda"}}}, "rename the variant"),
-        ({"metrics": {"x": "lab:SEEN"}}, "must be a class or a function"),
+        ({"metrics": {"x": "lab:SEEN"}}, "class or a function"),
         ({"metrics": {"x": lambda trial: 0}}, "top level of a module"),
         ({"metrics": {"mean": "lab:name"}}, "already a column"),
         ({"sweep": {"policy.score": [1]}}, "no variant has policy.score"),

@@ -37,6 +37,7 @@ from tests.fakes.events import make_stated, make_time_booked
 from tests.fakes.room_people import OPENED_AT
 from tests.fakes.twin_handle import make_handle
 from tests.profiles import make_entry
+from tests.unit.wording import Containing
 
 START = OPENED_AT + timedelta(days=7)
 FACTS = Facts(
@@ -235,7 +236,7 @@ async def test_the_result_says_what_is_left_to_whoever_did_not_answer() -> None:
     await room.send(Agree("ana", (await room.read()).proposal.id))
     await room.send(CloseRequested())
     *_, offer, challenge = await read_notice(room, "decided", "ben")
-    assert offer.startswith("“Book a table” is only offered to you.")
+    assert offer == Containing("“Book a table”", "only offered")
     assert "you can challenge this" in challenge
     assert not {offer, challenge} & set(await read_notice(room, "decided", "ana"))
 

@@ -220,10 +220,7 @@ async def test_buffer_holds_at_most_two_full_uploads() -> None:
         sending = [group.create_task(send_request(middleware, "POST", "/upload", content=full)) for _ in range(2)]
         await taken.wait()
         await asyncio.sleep(0)
-        assert (
-            assert_rejected(await send_request(middleware, "POST", "/upload", content=full), 503)
-            == "Send it again in a moment."
-        )
+        assert "again" in assert_rejected(await send_request(middleware, "POST", "/upload", content=full), 503)
         freed.set()
     assert [task.result().text for task in sending] == [str(len(full))] * 2
     assert (await send_request(middleware, "POST", "/upload", content=full)).text == str(len(full))

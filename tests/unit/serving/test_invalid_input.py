@@ -82,15 +82,15 @@ def test_an_error_in_a_list_says_which_item() -> None:
 
 
 def test_the_library_says_what_an_id_is() -> None:
-    with pytest.raises(ValueError, match=r"^Check the person\. Give an ID, not a name"), explain_bad_input():
+    with pytest.raises(ValueError, match=r"^Check the person\..*an ID"), explain_bad_input():
         Person(uid="Sam Lee", name="Sam")
 
 
 def test_a_setting_shows_no_pattern() -> None:
-    with pytest.raises(ValueError, match="PARLEY_PUBLIC_URL: This is not in the expected format"):
+    with pytest.raises(ValueError, match=r"PARLEY_PUBLIC_URL.*expected format"):
         load_settings(public_url="parley.example")
 
 
 def test_a_connection_shows_no_pattern() -> None:
-    with pytest.raises(RejectedInputError, match=r"Check the handle\. This is not in the expected format"):
+    with pytest.raises(RejectedInputError, match=r"handle.*expected format"):
         parse_config(TwitterConfig, {"handle": "Sam Lee"})

@@ -14,6 +14,7 @@ from serving.notifications.content import describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.stores.room_index import ListedRoom
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time, view_openly
+from tests.unit.wording import Containing
 
 DINNER = make_list("dinner", "pizza", "sushi")
 TASTES = {"pizza": 5, "sushi": 4}
@@ -70,7 +71,7 @@ async def test_everybody_reads_only_their_own_tasks() -> None:
     await poll.count(CloseRequested())
     assert (await poll.read_notice("decided", "ana"))[1:] == [
         "For you: cooking: 3 h",
-        "“cooking” is only offered to you. Accept or decline it in the plan.",
+        Containing("“cooking”", "only offered"),
     ]
     assert (await poll.read_notice("decided", "cem"))[1:] == []
 

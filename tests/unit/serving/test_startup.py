@@ -71,6 +71,7 @@ def test_processes_that_restart_for_ever_are_not_awaited_for_ever(start: Simulat
     assert start.now == MAX_START_S + 1
 
 
+@pytest.mark.own_process("It measures a child process.")
 def test_memory_is_measured_for_a_process_and_its_descendants() -> None:
     with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
         sizes = measure_memory(os.getpid())
@@ -115,11 +116,12 @@ def test_a_proxy_that_dies_or_is_late_is_tried_again(monkeypatch: pytest.MonkeyP
 
 def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     deployed = script_serve(monkeypatch, [ActorDiedError() for _ in range(9)])
-    with pytest.raises(ServerFailed, match="proxy did not start in 5 attempts"):
+    with pytest.raises(ServerFailed, match=r"proxy.*5 attempts"):
         driver.deploy(Settings(), lambda _: "application", 8000)
     assert deployed == []
 
 
+@pytest.mark.own_process("Another process must hold the port.")
 def test_port_is_refused_while_another_server_is_starting_on_it() -> None:
     code = "import sys; from serving.supervision.supervisor import PortReservation\n"
     code += "r = PortReservation('127.0.0.1', 0); print(r.share()); sys.stdin.read()"

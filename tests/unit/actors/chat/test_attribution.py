@@ -17,6 +17,7 @@ from parley.testing import ScriptedLlm
 from tests.fakes.events import FILE, make_chunk
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
+from tests.unit.wording import Containing
 
 MARK = "ZX77"
 LIVES = f"I live in Porto-{MARK}."
@@ -177,4 +178,4 @@ async def test_text_without_a_known_author_is_not_attributed_to_owner() -> None:
     for stream, event in ((project_address(PROJECT), shared), ("twin/nora", make_chunk(ALL)), ("twin/nora", result)):
         await world.journal.append([NewEvent(stream=stream, key=event.kind, occurred_at=NOW, event=event)], "t")
     assert await find_misattributions(world) == []
-    assert f'One of my files says: "{LIVES}' in await world.ask("nora", "Where do you live?", "m9", "nora")
+    assert await world.ask("nora", "Where do you live?", "m9", "nora") == Containing("my files", f'"{LIVES}')

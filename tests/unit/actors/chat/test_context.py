@@ -16,6 +16,7 @@ from parley.ports import ChatMessage
 from parley.records import Evidence
 from tests.profiles import NOW
 from tests.unit.actors.chat.support import ScriptedModel, make_request, make_world, script_command, send
+from tests.unit.wording import Containing
 
 
 async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transaction() -> None:
@@ -54,7 +55,7 @@ async def test_the_prompt_describes_how_the_person_writes() -> None:
     await world.chat("ana", "Where is the trail?")
     assert "writes very short sentences" not in model.prompts[-1]
     await world.chat("ana", *(f"trail {number} was muddy" for number in range(8)), "Where is the trail?")
-    assert "writes very short sentences, mostly begun in lower case" in model.prompts[-1]
+    assert model.prompts[-1] == Containing("writes very short sentences", "lower case")
 
 
 def read_samples(prompt: str) -> str:

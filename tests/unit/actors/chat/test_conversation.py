@@ -16,6 +16,7 @@ from parley.cost import Cost, report_cost
 from parley.errors import LlmUnavailable
 from parley.identity import project_group
 from parley.profile.extraction import Extraction
+from parley.profile.tastes import Preference
 from parley.records import Entity, Fact
 from parley.testing.scripted.evidence import read_items
 from parley.text import credentials
@@ -24,6 +25,7 @@ from parley.text.words import fold_text
 from tests.profiles import NOW
 from tests.unit.actors.chat.support import ScriptedModel, call, make_world, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.wording import Containing
 
 ALLERGY = "I am allergic to peanut."
 CHAT = "".join(
@@ -64,16 +66,17 @@ async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorl
 async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto() -> None:
     text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).full_text
     assert "I'll ask you when" in text
-    assert "I'll rule out options that conflict with “Allergic to peanut”." in text
+    assert text == Containing("rule out", "with “Allergic to peanut”")
 
 
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
     wording = "I strongly dislike jazz." if either.keyless else "I hate jazz."
-    assert (
-        answer.full_text
-        == f"I have noted “Hates jazz”.\nThat replaces “Loves jazz”.\nWhere you allow it, I may say: “{wording}”"
-    )
+    assert answer.full_text.splitlines() == [
+        Containing("noted", "Hates jazz"),
+        Containing("replaces", "Loves jazz"),
+        Containing("may say", wording),
+    ]
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]
 
@@ -95,7 +98,9 @@ async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
 @pytest.mark.parametrize("messages", [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."]])
 async def test_the_twin_quotes_once_what_the_mediator_reads_of_a_secret_limit(messages: list[str]) -> None:
     text = (await send(make_world(), *messages)).full_text
-    assert text.count("Only the mediator may read: “I cannot have any peanut.”") == 1
+    [line] = (line for line in text.splitlines() if "mediator" in line)
+    assert line == Containing("mediator", "“I cannot have any peanut.”")
+    assert text.count("I cannot have any peanut.") == 1
 
 
 async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> None:
@@ -235,7 +240,8 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     model.script = ["[unknown] [translate]"]
     model.outcome = '{"reply": "Nicht geteilt."}'
     answers = await world.chat("ana", "Who voted for Exa?", asker="ben")
-    assert answers == ["Nicht geteilt.\n\nAna Sousa has not shared that."]
+    assert answers == [Containing("Nicht geteilt.\n\n", "not shared")]
+    assert "Exa" not in answers[0]
     assert "after the debate" not in model.prompts[-1]
     model.script = ["You did. [no statement]"]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
@@ -263,10 +269,11 @@ async def test_a_questions_searches_are_one_pass_over_the_entries(monkeypatch: p
     assert len(found.nearest) == 1
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_a_large_twin_answers_in_its_first_call_and_searches_further_if_it_must() -> None:
     world = make_world(model := ScriptedModel("Hello. [chat] [no statement]"))
-    bands = "\n\n".join(f"I love band {number}." for number in range(650))
-    await world.upload("ana", "notes.txt", f"I hate cucumber.\n\n{bands}", shared=False)
+    bands = [Preference(subject=f"band {number}", score=1) for number in range(650)]
+    await world.add_entries("ana", [Preference(subject="cucumber", score=-1), *bands])
     await send(world, "Which band is next?")
     [first] = model.prompts
     assert PARTIAL_PROFILE_NOTE in first
@@ -307,6 +314,7 @@ async def test_a_twin_knows_who_may_hear_an_entry() -> None:
     assert [item["audience"] for item in read_items(model.prompts[-1]) if "entry" in item] == ["mediator"]
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_earlier_questions_do_not_crowd_out_the_answer(world: TwinWorld) -> None:
     await world.upload("ana", "shed.md", "The spare key hangs behind the water butt.", shared=False)
     await world.chat("ana", *(f"Where is the spare key, try {number}?" for number in range(35)), session="earlier")

@@ -18,6 +18,7 @@ from tests.ledgers import make_amendment
 from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
 from tests.unit.privacy.group import Group
+from tests.unit.wording import Containing
 
 EARLY, BETWEEN, LATE = (NOW - timedelta(days) for days in (120, 100, 10))
 ITEMS = ("Build a pond", "Plant six apple trees", "Paint the shed green", "Lay a path", "Buy a bench", "Mend the gate")
@@ -67,7 +68,7 @@ async def test_what_was_drawn_at_random_is_not_firm() -> None:
 
 async def test_an_amended_decision_has_all_its_lines_and_says_which_has_ended() -> None:
     answer = await send(await set_up(), "What did we decide about the garden?")
-    assert f'- "{ITEMS[0]}" (no longer holds: ended on {format_day(LATE)})' in answer.text
+    assert Containing(ITEMS[0], "no longer holds", format_day(LATE)) in answer.text.splitlines()
     assert all(f'- "{item}"\n' in f"{answer.text}\n" for item in ITEMS[1:])
     assert "orchard" not in answer.text
 
@@ -94,7 +95,7 @@ async def test_a_model_sees_what_holds_and_gets_an_earlier_plan_from_a_tool() ->
 
     heading, then = (item["result"] for item in read_items(model.prompts[-1]) if "result" in item)
     assert heading.startswith(f"The plan on {format_day(BETWEEN)}")
-    assert then.endswith(f'- "Chain link" (held then, but was ended on {format_day(LATE)})')
+    assert then.splitlines()[-1] == Containing("Chain link", "ended", format_day(LATE))
     assert [evidence.id for evidence in answer.evidence] == await find_evidence(world, "old", "new")
 
 

@@ -67,6 +67,7 @@ async def test_a_guest_keeps_a_shared_text_only_while_in_its_project(model: Scri
     assert BOAT not in await ask_why(world, model, "ben")
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 @pytest.mark.parametrize("asker", ["", "ben"])
 async def test_a_cited_entry_stays_in_a_large_profile(model: ScriptedModel, asker: str) -> None:
     world = make_world(model)

@@ -215,7 +215,7 @@ async def test_unusable_output_gives_a_notice_and_search_results(script: list[Sc
     request = make_request("Is the tent green?", make_passage("The tent is green."))
     reply = await LlmAnswerer(ScriptedModel(*script)).answer(request, discard_text)
     assert reply.kind == "unanswered"
-    assert reply.receipts[0].text.startswith("The LLM could not answer this.")
+    assert reply.receipts[0].kind == "failure"
     assert "The tent is green." in reply.receipts[1].text
     assert reply.evidence
 

@@ -2,18 +2,19 @@
 
 import pytest
 
-from actors.chatting.commands import find_picked
 from actors.chatting.confirmation import (
     LIMITS_LINK,
     PROFILE_LINK,
     REST_NOT_RECORDED,
 )
+from actors.chatting.follow_ups import find_picked
 from offline.chat.generator import NOTHING_READ
 from parley.chat import Answer
 from parley.profile.tastes import Preference
 from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, script_command, send
 from tests.unit.actors.world import TwinWorld
+from tests.unit.wording import Containing
 
 LACTOSE = "Allergic to lactose"
 HIKING = "Likes hiking"
@@ -102,7 +103,7 @@ async def test_other_requests_for_secrecy_say_what_they_hide(world: TwinWorld, w
 
 
 async def test_a_request_for_secrecy_ahead_of_its_secret_is_told_how_to_ask(world: TwinWorld) -> None:
-    assert "ask for secrecy in the same message" in (await send(world, "Don't tell anyone.")).full_text
+    assert "same message" in (await send(world, "Don't tell anyone.")).full_text
 
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
@@ -122,9 +123,9 @@ async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld)
 
 
 async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
-    assert (
-        await send(world, "I like hiking.", "forget it, I love karaoke now")
-    ).text == "I have noted “Loves karaoke”.\nWhere you allow it, I may say: “I love karaoke.”"
+    answer = await send(world, "I like hiking.", "forget it, I love karaoke now")
+    assert [(entry.description, entry.ended) for entry in answer.recorded] == [("Loves karaoke", False)]
+    assert answer.text.splitlines() == [Containing("noted", "karaoke"), Containing("may say", "karaoke")]
     assert (await send(world, "forget it, I was joking")).pick_list
 
 

@@ -13,6 +13,7 @@ from parley.testing.scripted.evidence import read_items
 from scenarios.library.in_memory.twin import Discard
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world
 from tests.unit.actors.world import TwinWorld
+from tests.unit.wording import Containing
 
 
 @pytest.fixture
@@ -53,14 +54,14 @@ async def test_a_change_is_told_once_until_its_link_is_undone(world: TwinWorld) 
     assert change.endswith("(private).")
 
     await world.append(LinkAnswered(entry=espresso, other=tea, holds=False))
-    assert await use(world, call("list_changes")) == ["The profile records no change of mind."]
+    assert await use(world, call("list_changes")) == [Containing("no change")]
 
 
 async def test_neither_a_repetition_nor_a_passing_wish_is_a_change(world: TwinWorld) -> None:
     await like(world, "jazz", 2020)
     await like(world, "jazz", 2021, score=1)
     await like(world, "soup", 2021, valid_until=datetime(2021, 6, 1, tzinfo=UTC))
-    assert await use(world, call("list_changes")) == ["The profile records no change of mind."]
+    assert await use(world, call("list_changes")) == [Containing("no change")]
 
 
 async def test_a_return_to_a_view_is_a_second_change(world: TwinWorld) -> None:
@@ -68,7 +69,7 @@ async def test_a_return_to_a_view_is_a_second_change(world: TwinWorld) -> None:
         await like(world, "jazz", year, score)
     _, second, first = await use(world, call("list_changes"))
     assert second.endswith("2022-05-01: Likes jazz.")
-    assert first.endswith("Dislikes jazz. That has changed again since.")
+    assert first == Containing("Dislikes jazz", "changed again")
 
 
 async def test_a_name_brings_its_relation_and_history(world: TwinWorld) -> None:

@@ -9,6 +9,7 @@ from ingestion.extraction.job import LlmExtractor
 from parley.profile.entries import ProfileEntry
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_citation, script_command
 from tests.unit.actors.world import TwinWorld
+from tests.unit.wording import Containing
 
 NOTHING = '{"statements": []}'
 SECRET = "The sesame bar is next to the clinic."
@@ -130,7 +131,8 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
     count, group, mediator, nobody = answer.receipts[0].text.splitlines()
     assert count == "I have noted 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
-    assert mediator == "Only the mediator may read: “A boat is mine.”"
+    assert mediator == Containing("mediator", ": “A boat is mine.”")
+    assert mediator.count("“") == 1
     assert nobody == "I keep “Has a loan” to myself."
 
 

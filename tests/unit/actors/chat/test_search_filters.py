@@ -89,6 +89,7 @@ async def test_a_guest_finds_a_shared_chat_by_person_but_no_appointment(person: 
     assert await find_words(retrieval, request) == expected
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_a_late_appointment_in_a_full_calendar_reaches_the_prompt() -> None:
     titles = [*(f"Review of budget {number}" for number in range(200)), "Dentist Dr Vale"]
     events = ""
@@ -124,6 +125,7 @@ async def test_a_new_name_is_not_searched_as_a_word() -> None:
     assert found.evidence[0].source_file == "b.md"
 
 
+@pytest.mark.usefixtures("numbered_fillers")
 async def test_the_llm_searches_by_person_and_period_without_words() -> None:
     call = {"name": "search_memory", "arguments": {"person": "Sam", "last_day": "2026-03-31"}}
     model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "I don't know. [unknown]")

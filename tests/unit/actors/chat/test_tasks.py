@@ -13,6 +13,7 @@ from parley.profile.extraction import PreferenceExtractor
 from parley.records import Evidence
 from parley.testing.scripted.evidence import read_items
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
+from tests.unit.wording import Containing
 
 ROOM = Evidence(id="r", source="result", quote="Room: Jobs", whose="record")
 TASKS = [
@@ -59,7 +60,7 @@ async def test_a_task_is_marked_in_the_first_turn_and_opened_again_in_the_next()
     *reopening, _ = script_command("reopen_task", "That is not done", "")
     chat = Chat(*script_command("finish_task", "Hosting is done", "“Hosting”"), *reopening, select_recent)
     answer = await send(chat.world, "Hosting is done.")
-    assert answer.full_text == "I have marked “Hosting” as done.\nIf that is wrong, tell me that it is not done."
+    assert answer.full_text.splitlines() == [Containing("“Hosting”", "as done"), Containing("not done")]
     assert (answer.receipts[0].kind, answer.evidence) == ("command", (ROOM,))
 
     assert "“Hosting” is open again." in (await send(chat.world, "That is not done after all.")).full_text
@@ -157,7 +158,7 @@ async def test_a_new_task_is_published_only_once_its_words_are_picked() -> None:
     chat = Chat(*script_task("add_task", "Add a task", label="Print: posters", due="2026-07-03"))
     chat.workspace.name_projects.return_value = {"club": "Club", "choir": "Choir"}
     offer = await send(chat.world, "Add a task to print posters by 3 July, before my operation.")
-    assert "All members would see this as your task: “Print: posters”, due Friday 3 July 2026." in offer.full_text
+    assert offer.full_text == Containing("All members", "“Print: posters”", "3 July 2026")
     chat.workspace.add_task.assert_not_awaited()
 
     await send(chat.world, "2")

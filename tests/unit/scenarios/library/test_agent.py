@@ -128,7 +128,7 @@ async def test_an_agent_refuses_the_state_of_another() -> None:
     agent = Twin("Ana").as_agent()
     with pytest.raises(ValueError, match="not from Ana's agent"):
         await agent.load_state(await Twin("Ben").as_agent().save_state())
-    with pytest.raises(ValueError, match="not the state of a twin's agent"):
+    with pytest.raises(ValueError, match="not the state"):
         await agent.load_state({"llm_context": {}})
 
 

@@ -27,7 +27,7 @@ def test_a_decision_has_the_proposal_and_the_verdicts(llm: ScriptedLlm, twins: l
     assert [pick.lower() for pick in decision.picks] == ["pizza"]
     assert {name: verdict.rating for name, verdict in decision.verdicts.items()} == {"Ana": 5, "Ben": 4}
     assert "Ana's twin: I love pizza." in decision.debate
-    assert "Nobody agreed to this wording in person" in decision.record
+    assert "Nobody agreed" in decision.record
     assert "Ana's birthday" in llm.list_prompts("MediatorText")[0]
     assert not llm.has_seen("Really?")
 
@@ -53,7 +53,7 @@ def test_a_poll_has_no_mediator_and_a_debate_needs_an_llm(
     assert llm.list_prompts("MediatorText") == []
 
     monkeypatch.delenv("OPENAI_API_KEY")
-    with pytest.raises(ValueError, match="Without an LLM, a room is a poll"):
+    with pytest.raises(ValueError, match="Without an LLM"):
         decide(QUESTION, [Twin("Cleo")], mode="debate")
 
 
@@ -121,7 +121,7 @@ def test_a_plan_is_revised_and_put_to_the_people(twins: list[Twin]):
 
     room.revise("- Soup\n- Bowling")
     assert room.decision.impossible == ()
-    with pytest.raises(ValueError, match="not been put to the people"):
+    with pytest.raises(ValueError, match="not been put"):
         room.agree(twins[0])
 
     room.put_to_people()

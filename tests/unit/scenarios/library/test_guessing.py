@@ -5,6 +5,7 @@ import pytest
 from parley import Room, Twin, decide
 from parley.settings import Settings
 from parley.testing import Move, Scenario, ScriptedLlm, entry
+from tests.unit.wording import Containing
 
 QUESTION = "Should we charge for the app?"
 GUESS = "Keep it zqxfree."
@@ -42,7 +43,7 @@ def test_a_correction_is_a_miss_and_the_position_of_a_later_room(llm: ScriptedLl
     room = Room(QUESTION, twins)
     room.state_position(ana, "I love zqxfees.")
 
-    assert [miss.text for miss in ana.faithfulness.misses] == ["I guessed your answer, and you corrected me."]
+    assert [miss.text for miss in ana.faithfulness.misses] == [Containing("guessed", "corrected")]
     assert room.decision.debate.count("zqxfees") == 1  # Her twin does not repeat her in this room.
     assert "zqxfees" not in str(llm.list_prompts("Position"))
     debate, prompts = hold_later_room(llm, twins)

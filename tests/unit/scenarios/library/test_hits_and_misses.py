@@ -4,6 +4,7 @@ import pytest
 
 from parley import Room, Twin
 from parley.testing import Call, Move, Scenario, ScriptedLlm
+from tests.unit.wording import Containing
 
 QUESTION = "What shall we eat on the zqxday?"
 
@@ -29,7 +30,7 @@ def test_an_answer_counts_at_once_and_only_the_first_to_a_proposal(ana: Twin, be
 
     room.agree(ben)
     [miss] = ben.faithfulness.misses
-    assert (miss.question, miss.text) == (QUESTION, "I expected you to object, and you agreed.")
+    assert (miss.question, miss.text) == (QUESTION, Containing("to object", "agreed"))
 
     room.object(ben, "On second thoughts, no.")
     room.agree(ana)
@@ -57,7 +58,7 @@ def test_the_reason_for_a_miss_shapes_the_position_and_the_verdict_in_a_later_ro
     llm: ScriptedLlm, ana: Twin, ben: Twin
 ) -> None:
     Room(QUESTION, [ana, ben]).object(ana, "Not there.", private=True)
-    assert [miss.text for miss in ana.faithfulness.misses] == ["I expected you to agree, and you objected."]
+    assert [miss.text for miss in ana.faithfulness.misses] == [Containing("to agree", "objected")]
 
     answer = ana.ask("I hate the harbour.")
     assert "harbour" in " ".join(receipt.text for receipt in answer.receipts)

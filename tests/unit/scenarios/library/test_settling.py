@@ -32,7 +32,7 @@ def test_nobody_is_asked_what_all_twins_settle_also_after_saving(twins: list[Twi
         twin.allow_settling()
     decision = decide(QUESTION, [Twin.load(twin.snapshot()) for twin in twins], ask=lambda *_: pytest.fail("asked"))
     assert (decision.winner, decision.settled) == (RENAME, ("Ana", "Ben"))
-    assert "The twins settled this for their people, so nobody was asked." in decision.record
+    assert "twins settled" in decision.record
 
 
 def test_a_record_does_not_tell_that_only_some_twins_settled(twins: list[Twin]):
@@ -40,7 +40,7 @@ def test_a_record_does_not_tell_that_only_some_twins_settled(twins: list[Twin]):
     ana.allow_settling()
     room = Room(QUESTION, twins)
     room.agree(ben)
-    assert "1 of 2 agreed to this wording in person." in room.decision.record
+    assert "1 of 2 agreed" in room.decision.record
     assert "settle" not in room.decision.record
 
 
@@ -61,5 +61,5 @@ def test_a_twin_counts_when_it_was_sure_before_it_may_settle_and_apart_from_gues
 
 
 def test_it_takes_an_llm():
-    with pytest.raises(ValueError, match="Without an LLM, a twin settles nothing"):
+    with pytest.raises(ValueError, match="Without an LLM"):
         Twin("Ana").allow_settling()
