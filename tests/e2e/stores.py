@@ -36,6 +36,12 @@ MATCH (a)-[e:RELATES_TO {group_id: $group}]->(b)
 RETURN e.uuid AS id, e.name AS relation, e.fact AS text, a.name AS source, b.name AS target,
        e.valid_at AS valid_at, e.invalid_at AS invalid_at
 """
+READABLE_COLUMNS = """
+SELECT quote_ident(table_name), string_agg(quote_ident(column_name), ', ') FROM information_schema.columns
+JOIN pg_tables ON (schemaname, tablename) = (table_schema, table_name)
+WHERE table_schema = 'public' AND udt_name NOT IN ('vector', 'halfvec', 'bytea') GROUP BY table_name
+"""
+"""By table, all but the columns that print as numbers or in hexadecimal, which is slow and shows no words."""
 STALL = sql.SQL("""
 CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     IF (SELECT count(*) FROM event WHERE stream = {stream} AND kind = ANY({kinds})) >= {limit}
@@ -163,11 +169,10 @@ def clear_alarms(server: RunningServer) -> None:
 
 def find_tables_holding(server: RunningServer, text: str) -> list[str]:
     """List the tables that have this text in any row."""
-    found = []
-    for (table,) in _query(server, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"):
-        if _query(server, f"SELECT 1 FROM {table} r WHERE strpos(r::text, %s) > 0 LIMIT 1", text):
-            found.append(table)
-    return found
+    search = "SELECT 1 FROM {} WHERE strpos(ROW({})::text, %s) > 0 LIMIT 1"
+    with psycopg.connect(_conninfo(server), autocommit=True) as connection:
+        tables = connection.execute(READABLE_COLUMNS).fetchall()
+        return [name for name, columns in tables if connection.execute(search.format(name, columns), [text]).fetchone()]
 
 
 def _conninfo(server: RunningServer) -> str:

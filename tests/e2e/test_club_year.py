@@ -9,7 +9,8 @@ from tests.cli import run_evals
 
 
 @pytest.mark.own_process("The benchmark starts a server whose clock it can move.")
-def test_the_first_weeks_have_no_wrong_line(tmp_path: Path) -> None:
+def test_the_first_weeks_have_no_wrong_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("evals.club_year.runner._ROUNDS", 1)  # of timed reads, whose times are not checked
     options = ["--decisions", "8", "--out", str(tmp_path / "year.json")]  # By then, a menu has passed.
     assert not run_evals(["club-year", *options])
     lines = json.loads((tmp_path / "year.json").read_text())["figures"]["lines"]

@@ -134,8 +134,8 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     assert owner.list_preferences(her) == ["like tea"]
 
 
-@pytest.mark.slow
-def test_provisional_result_is_firm_once_recounted_without_an_erased_person(owner: ApiClient) -> None:
+def test_provisional_result_is_firm_once_recounted_without_an_erased_person(keyless_client: ApiClient) -> None:
+    owner = keyless_client
     notes = {"ulla": "I love stew.", "veit": "I love stew.", "xaver": "I am allergic to peanuts."}
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
     lists = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
@@ -305,7 +305,8 @@ def test_the_plan_of_a_project_goes_with_its_last_member(owner: ApiClient, isola
     assert read_events(isolated, leaver, TimeBooked) == []
 
 
-def test_an_erased_budget_is_no_longer_quoted_in_the_plan(owner: ApiClient) -> None:
+def test_an_erased_budget_is_no_longer_quoted_in_the_plan(keyless_client: ApiClient) -> None:
+    owner = keyless_client
     people = owner.create_group("fund", {"xia": {}, "yan": {}})
     text = "At most 90 EUR per person, says Ozymandias, " + "and not a cent more, " * 6 + "ever"
     budget = {"type": "budget", "limit": {"amount": 90, "currency": "EUR", "per": "person"}}
@@ -342,7 +343,8 @@ def test_forgotten_text_is_erased_after_the_next_message_unless_undone(
     assert "I love olives." in [memory["quote"] for memory in owner.http.get("/twin/kai/memories").json()]
 
 
-def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
+def test_forgotten_preference_is_removed_from_rooms(keyless_client: ApiClient) -> None:
+    owner = keyless_client
     people = owner.create_group(
         "snack", {"nia": {"nia.md": "I love minestrone."}, "oz": {"oz.md": "I hate steak."}}, opted_in=True
     )

@@ -217,12 +217,16 @@ def offline(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]
 
 
 @pytest.fixture(scope="module")
-def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+def repeater() -> Iterator[ModelEndpoint]:
     with ModelEndpoint(repeat_prompt) as endpoint:
-        model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
-        with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
-            yield server
-        assert {"Position", "MediatorText", "Judgements"} <= {request.schema_name for request in endpoint.requests}
+        yield endpoint
+
+
+@pytest.fixture(scope="module")
+def repeating(tmp_path_factory: pytest.TempPathFactory, repeater: ModelEndpoint) -> Iterator[RunningServer]:
+    model = {"OPENAI_BASE_URL": repeater.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
+    with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
+        yield server
 
 
 MARKED_DIARY = """\
@@ -265,7 +269,7 @@ ROOM_CASES = (
 @pytest.mark.own_process("Its servers may call a local webhook, and one has an LLM that repeats its prompts.")
 @pytest.mark.parametrize("mode", [pytest.param("offline", marks=pytest.mark.slow), "repeating"])
 def test_no_marker_in_unshared_text_reaches_anybody_else(
-    request: pytest.FixtureRequest, receiver: HttpServer, mode: str
+    request: pytest.FixtureRequest, receiver: HttpServer, repeater: ModelEndpoint, mode: str
 ) -> None:
     with create_club(request.getfixturevalue(mode), MARKED_DIARY) as club:
         ana = club.uid("ana")
@@ -293,6 +297,9 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         assert [marker for marker in MARKERS if marker in seen] == []
         assert "allowedmark" in seen, "the search can find a marker"
         assert "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
+
+    if mode == "repeating":
+        assert {"Position", "MediatorText", "Judgements"} <= {sent.schema_name for sent in repeater.requests}
 
 
 class Reasons(NamedTuple):

@@ -32,6 +32,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         own.add_task(sample.project, label="Buy lemons")
 
         client.wait_for_jobs()
+        assert "event" in find_tables_holding(server, "Buy lemons"), "the search can find it"
         receipt = own.erase_sample(uid)
         assert own.erase_sample(uid).id == receipt.id
         client.wait_for_projections()
