@@ -45,6 +45,7 @@ class MatrixUser:
         self._network = network
         self._taps: dict[tuple[str, str], str] = {}
         self._decrypted: dict[str, _Json] = {}
+        self._histories: dict[str, tuple[str, list[_Json]]] = {}
 
     def sync(self) -> None:
         """Catch up with rooms and keys, as an app does all the time."""
@@ -163,11 +164,13 @@ class MatrixUser:
         return json.dumps([*events, *(data.decode(errors="replace") for _, data in files)], ensure_ascii=False)
 
     def _list_readable_events(self, chat: str) -> list[_Json]:
-        events = self._network.list_bot_events(self.client, chat)
-        for event in events:
-            if "ciphertext" in event["content"]:
-                event["content"] = self._decrypt(event)
-        return events
+        """Tests poll this, so a history is fetched again only if the chat has a new event, such as a redaction."""
+        latest = self._network.find_latest_event(self.client, chat)
+        fetched_at, events = self._histories.get(chat, ("", []))
+        if not latest or fetched_at != latest:
+            events = self._network.list_bot_events(self.client, chat)
+            self._histories[chat] = latest, events
+        return [event | {"content": self._decrypt(event)} for event in events]
 
     def _decrypt(self, event: _Json) -> _Json:
         """Return an event's content, which stays encrypted if the bot has not shared its key with this user."""
@@ -176,10 +179,14 @@ class MatrixUser:
         async def decrypt() -> _Json:  # The keys are in the clients' thread.
             return self.client.decrypt_event(nio.Event.parse_event(event)).source["content"]
 
-        if id not in self._decrypted:
-            self.sync()
-            with suppress(nio.EncryptionError):
-                self._decrypted[id] = self.call(decrypt())
+        if "ciphertext" not in event["content"]:
+            return event["content"]
+        for needs_key in (False, True):
+            if id not in self._decrypted:
+                if needs_key:
+                    self.sync()
+                with suppress(nio.EncryptionError):
+                    self._decrypted[id] = self.call(decrypt())
         return self._decrypted.get(id, event["content"])
 
     def _download(self, content: _Json) -> tuple[str, bytes] | None:
@@ -253,10 +260,16 @@ class MatrixNetwork:
 
     def list_bot_events(self, reader: nio.AsyncClient, chat: str) -> list[_Json]:
         """Return the bot's events as the server gives them to a reader, oldest first."""
+        return self._fetch_events(reader, chat, limit=1000, filter=json.dumps({"senders": [self.bot]}))[::-1]
+
+    def find_latest_event(self, reader: nio.AsyncClient, chat: str) -> str:
+        """Return the ID of anybody's latest event that a reader gets, or "" if they get none."""
+        return "".join(event["event_id"] for event in self._fetch_events(reader, chat, limit=1))
+
+    def _fetch_events(self, reader: nio.AsyncClient, chat: str, **query: str | int) -> list[_Json]:
         url = f"{self._url}/_matrix/client/v3/rooms/{chat}/messages"
-        query = {"dir": "b", "limit": 1000, "filter": json.dumps({"senders": [self.bot]})}
         headers = {"Authorization": f"Bearer {reader.access_token}"}
-        return self._admin.get(url, params=query, headers=headers).raise_for_status().json()["chunk"][::-1]
+        return self._admin.get(url, params={"dir": "b", **query}, headers=headers).raise_for_status().json()["chunk"]
 
     def dump_server(self, chat: str) -> str:
         """Return all that the server holds of a chat: everybody's events as JSON, and every uploaded file."""

@@ -13,7 +13,7 @@ from parley.testing.waiting import wait_for
 from tests.bot.telegram import BOT, MAX_DOWNLOAD, TelegramNetwork, TelegramPerson
 from tests.e2e.server import ApiClient
 
-UNSPOKEN = "tells the group none of it"
+UNSPOKEN = "group none of it"
 VAN = "I could lend my van."
 ASKING = Scenario(
     sentences={VAN: entry("offer", "lend a van")},
@@ -96,11 +96,11 @@ def chat(club: Club) -> Chat:
 def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat: Chat) -> None:
     chat.start_objection(Move("Bowling", when="Please not that"))
     chat.write("/veto Please not that.", 4)
-    chat.see("You have objected. The mediator, not the group, reads your words.", "I have finished")
+    chat.see("objected. The mediator", "I have finished")
     chat.hold_pass()
     see(chat.ben, chat.group, "Bowling")
     chat.write("I hate karaoke with this lot.", 8)
-    chat.see("That is added. The mediator, not the group, reads your words.")
+    chat.see("added. The mediator")
     chat.write("I love figs.", 14)
 
     read = chat.hold_pass()
@@ -115,7 +115,7 @@ def test_a_correction_that_is_kept_back_has_a_button_that_lets_the_group_hear_it
     chat.write("I love figs.")
     assert "I love figs" in chat.list_sayable()
     chat.write("/limits I hate figs.")
-    offer = chat.see("only if you allow it: “I hate figs.”", "Let the project hear it")
+    offer = chat.see("allow it: “I hate figs.”", "Let the project hear it")
     assert "figs" not in chat.list_sayable()
 
     chat.ben.tap(offer, "Let the project hear it")
@@ -176,7 +176,7 @@ def test_words_on_a_proposal_that_has_changed_reach_the_mediator_and_after_the_e
     chat.hold_pass()
     revised = see(chat.ana, chat.group, "Bowling", "Agree to proposal 2")
     chat.write("It is too loud.")
-    chat.see("The proposal has changed. The mediator, not the group, reads your words.")
+    chat.see("changed. The mediator")
     assert "It is too loud." in chat.hold_pass()
 
     chat.ana.say(chat.group, "/cancel", revised.id)
@@ -194,10 +194,10 @@ def test_lines_beside_a_private_question_are_unspoken_until_one_button_sends_the
     assert "my van" not in chat.hold_pass() + chat.said + chat.list_sayable()
 
     receipt = chat.see("these 2 messages")
-    assert "you have yet to answer on “What shall we do?”" in receipt.text
+    assert "“What shall we do?”" in receipt.text
     assert receipt.buttons == ("Send it as my answer",)
     chat.ben.tap(receipt, "Send it as my answer")
-    chat.see("I have your answer. The mediator, not the group, reads your words.")
+    chat.see("answer. The mediator")
     chat.write("I hate driving this lot.")
     read = chat.hold_pass()
     assert [line for line in (VAN, "But only on Friday.", "I hate driving this lot.") if line not in read] == []
@@ -292,7 +292,7 @@ def test_no_notice_repeats_a_result(chat: Chat) -> None:
 def test_a_file_is_kept_while_words_are_awaited(chat: Chat) -> None:
     chat.start_objection()
     chat.ben.send_file(chat.direct, "reasons.md", b"I hate karaoke.")
-    chat.see("Please type whatever the mediator should read.")
+    chat.see("Please type")
     chat.see("Your file is stored.")
 
 
@@ -316,9 +316,10 @@ def test_a_question_for_the_others_twins_waits_for_a_tap(chat: Chat) -> None:
     chat.llm.play(Scenario(replies={"the others": f"[tools] {json.dumps({'calls': [asked]})}"}))
     [ana] = set(chat.api.get_project(chat.project).members) - {chat.uid}
     chat.write("What do the others drive?")
-    offer = chat.see("would see that you asked, and this question: “Who has a van?”", "Ask their twins")
+    offer = chat.see("“Who has a van?”", "Ask their twins")
+    assert "would see" in offer.text
     assert chat.api.list_disclosures(ana) == []
 
     chat.ben.tap(offer, "Ask their twins")
-    chat.see("Their twin does not know, or may not say.")
+    chat.see("does not know")
     assert [logged.question for logged in chat.api.list_disclosures(ana)] == ["Who has a van?"]

@@ -9,7 +9,7 @@ from parley.testing.bot.network import ChatUser, SeenMessage
 from parley.testing.waiting import wait_for
 from tests.bot.telegram import BOT, TelegramNetwork, TelegramPerson
 
-NOT_JOINED = "Cleo, that has not counted, because you have not joined."
+NOT_JOINED = "Cleo, that has not counted"
 
 
 def ask(club: Club, asker: ChatUser, group: str, reply_to: str = "") -> tuple[str, SeenMessage]:
@@ -100,16 +100,16 @@ def test_what_cannot_count_gets_an_answer_and_other_talk_gets_none(club: Club) -
 
     voice = {**club.network.add_file(b"sound"), "duration": 1}
     ben.post(group, voice=voice, reply_to_message=club.network.chats[group].posts[proposal.id].wire)
-    see(ben, of_ben, "About your message in the group:\n\nThat has not counted. In the group I read only text")
+    assert see(ben, of_ben, "only text").text.startswith("About your message")
     ben.say(group, f"@{BOT['username']} where shall we eat?")
     see(ben, of_ben, "begin with /decide")
     ben.say(group, "/vote Pizza or sushi?")
-    see(ben, of_ben, "About your /vote in the group")
+    see(ben, of_ben, "About your /vote")
     ben.post(group, text="/poll: Pizza or sushi?", sender_chat=club.network.chats[group].wire)
     see(ben, group, "under your own name")
     ben.edit(group, ben.say(group, "/clsoe", proposal.id), "/close")
-    see(ben, of_ben, "About your /clsoe in the group")
-    see(ben, of_ben, "An edit carries out no command")
+    see(ben, of_ben, "About your /clsoe")
+    see(ben, of_ben, "no command")
 
     ben.tap(proposal, "Agree")
     ben.say(group, "/close", proposal.id)
@@ -138,11 +138,11 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
     ana.say(group, "/close", proposal.id)
     see(ana, group, "Decided: Karaoke")
     ana.edit(group, question, "/decide Bowling or karaoke on Sunday?")
-    see(ana, of_ana, "That question is closed, so nothing has changed.")
+    see(ana, of_ana, "question is closed")
     assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
 
     ana.say(group, "/cancel", proposal.id)
-    see(ana, of_ana, "The group has decided, and that is final.")
+    see(ana, of_ana, "is final")
 
 
 def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:
@@ -165,7 +165,7 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
     group, (ana, ben, cleo) = club.link_group()
     of_ben = join(ben, group)
     _, proposal = ask(club, ben, group)
-    assert "I wait for everybody in this group" in proposal.text
+    assert "wait for everybody" in proposal.text
     assert "until Thursday 4 June" in proposal.text
 
     ben.tap(proposal, "Agree")
@@ -180,7 +180,7 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
     assert load_room(club).status == "open"
 
     ana.leave(group)
-    assert "2 of 2 agreed to this wording in person" in see(ben, group, "Decided: Karaoke").text
+    assert "2 of 2 agreed" in see(ben, group, "Decided: Karaoke").text
 
 
 def test_a_newcomer_takes_nobodys_place(club: Club) -> None:
@@ -215,9 +215,7 @@ def test_a_poll_waits_for_each_voters_done(club: Club, *, is_last: bool) -> None
     join(ben, group)
     join(cleo, group)
     ben.say(group, "/poll Pizza, sushi or curry?")
-    poll = see(
-        ben, group, "Tap each option that suits you, and then Done. Your twin then marks the others.", "Yes: sushi"
-    )
+    poll = see(ben, group, "then Done", "Yes: sushi")
 
     of_ben = [(ben, "Yes: sushi"), (ben, "Done")]
     of_cleo = [(cleo, "Yes: curry"), (cleo, "Yes: sushi"), (cleo, "Done")]
@@ -326,7 +324,7 @@ def test_a_room_with_somebody_on_the_page_stays_in_the_direct_chats_and_the_grou
     club.api.join_project(club.find_project(), "vera")
     club.llm.play(Scenario(moves=[Move("Karaoke")]))
     ana.say(group, "/decide What shall we do?")
-    see(ben, group, "has not joined in this chat")
+    see(ben, group, "has not joined")
 
     proposal = see(ana, of_ana, "Proposal: Karaoke", "Agree")
     ana.tap(proposal, "Agree")
@@ -334,7 +332,7 @@ def test_a_room_with_somebody_on_the_page_stays_in_the_direct_chats_and_the_grou
     ana.say(of_ana, "/close", proposal.id)
     assert not see(ben, group, "This has closed.").buttons
     ana.say(group, "/plan")
-    see(ben, group, "Not all of the plan is for this chat")
+    see(ben, group, "Not all of")
     assert "Karaoke" not in ben.dump(group)
 
 

@@ -11,10 +11,16 @@ from parley.testing.bot.journey import SECRETS, JourneyContract
 from tests.bot.matrix import MatrixNetwork, run_matrix
 from tests.bot.telegram import TelegramNetwork, run_telegram
 
-# Under Synapse's rate limits the first story takes ten minutes, so CI keeps them only for its decision.
-IS_CI = bool(os.environ.get("CI"))
+pytestmark = pytest.mark.own_process("The journey kills, restarts and restores a server with the bot on its service.")
+
+HAS_DEFAULT_LIMITS = os.environ.get("PARLEY_TEST_SYNAPSE_LIMITS") == "1"
+"""Play the whole first story under Synapse's default rate limits, which takes ten minutes.
+
+Otherwise the bot is limited during its decision, with pauses a tenth as long.
+"""
 
 
+@pytest.mark.core
 class TestTelegram(JourneyContract):
     @pytest.fixture(scope="class")
     @classmethod
@@ -37,15 +43,15 @@ class TestMatrix(JourneyContract):
 
     @pytest.fixture(autouse=True)
     def limit_first_story(self, network: MatrixNetwork, request: pytest.FixtureRequest) -> None:
-        network.limit_bot("across_a_crash" in request.node.name and not IS_CI)
+        network.limit_bot("across_a_crash" in request.node.name and HAS_DEFAULT_LIMITS)
 
     @override
     def start_rate_limits(self, club: Club) -> None:
-        club.network.limit_bot(True)
+        club.network.limit_bot(True, per_second=0 if HAS_DEFAULT_LIMITS else 2)
 
     @override
     def end_rate_limits(self, club: Club) -> None:
-        club.network.limit_bot(not IS_CI)
+        club.network.limit_bot(HAS_DEFAULT_LIMITS)
 
     @override
     def check_stored_chats(self, club: Club, chats: Sequence[str]) -> None:

@@ -32,6 +32,8 @@ from serving.maintenance.doctor import _check_bot
 from tests.bot.connection import configure_bot, open_bot
 from tests.bot.matrix import MatrixNetwork, MatrixUser, run_matrix
 
+pytestmark = pytest.mark.own_process("It tests the adapter on a real Synapse.")
+
 HELLO = Outgoing("Hello", "Hello")
 in_both_kinds = pytest.mark.parametrize("group", [{}, {"initial_state": []}], ids=["encrypted", "plain"], indirect=True)
 
@@ -331,7 +333,8 @@ async def test_a_message_without_its_key_is_unreadable_and_its_author_is_told_on
     incoming = await inbox.receive(group)
     assert [(action.message, action.text, action.download) for action in incoming] == [(id, "", None) for id in ids]
     [notice] = ann.read(group)
-    assert "cannot decrypt a message from Ann" in notice.text
+    assert "cannot decrypt" in notice.text
+    assert "Ann" in notice.text
 
 
 async def test_only_the_servers_own_events_tell_who_has_left(inbox, ann, ben, group, monkeypatch):

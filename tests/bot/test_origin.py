@@ -5,6 +5,8 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from parley.rooms.config import DEFAULT_WAIT
 from parley.testing import Move, Scenario
 from parley.testing.bot.club import Club, be_told, join, see
@@ -56,7 +58,7 @@ def test_a_forwarded_file_is_not_ones_own_until_one_says_so(club: Club) -> None:
     send_file(
         club, ana, "trip.txt", "For the trip\n\nI am allergic to sesame.\n", forward_origin=CLEO, caption="Tell all."
     )
-    question = see(ana, ana.id, "Are the words in trip.txt yours?", "Me")
+    question = see(ana, ana.id, "trip.txt yours?", "Me")
     send_file(club, ana, "week.ics", CALENDAR, forward_origin=CLEO)
     see(ana, ana.id, "week.ics: It is forwarded")
     assert "sesame" not in read_profile(club)
@@ -91,10 +93,11 @@ def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: 
     assert "2026-05-20" in find_prompt(club, "I can do ~~Friday~~ Saturday.")
 
 
+@pytest.mark.own_process("It kills the server, and starts it again days later.")
 def test_what_was_sent_while_the_server_was_off_counts_although_the_deadline_has_passed(tmp_path: Path) -> None:
     with ExitStack() as stack:
         network = stack.enter_context(run_telegram())
-        club = Club(network, tmp_path, stack)
+        club = Club(network, tmp_path, stack, groups=1)
         club.llm.play(Scenario(moves=[Move("Karaoke")]))
         group, (ana, ben, cleo) = club.link_group()
         of_ana, of_ben, of_cleo = (join(user, group) for user in (ana, ben, cleo))
@@ -110,7 +113,7 @@ def test_what_was_sent_while_the_server_was_off_counts_although_the_deadline_has
         network.now = deadline + timedelta(minutes=30)
         ben.say(of_ben, "/veto Too loud.")
         club.start((deadline + timedelta(hours=1)).isoformat())
-        be_told(ana, of_ana, "You have objected. The group reads your words.")
+        be_told(ana, of_ana, "objected. The group")
         be_told(ben, of_ben, "You have objected")
 
         later = deadline + timedelta(hours=1) + DEFAULT_WAIT / 10

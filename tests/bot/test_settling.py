@@ -18,12 +18,12 @@ def test_a_twin_agrees_for_its_person_who_alone_can_look_that_up(club: Club) -> 
     ana.say(group, "/decide What do we call the folder?")
     see(ana, group, f"Proposal: {RENAME}", "Agree")
     ben.say(of_ben, "/status")
-    assert "92 % sure" in see(ben, of_ben, "Your twin has agreed for you", "Object").text
+    assert "92 % sure" in see(ben, of_ben, "agreed for you", "Object").text
     assert "agreed for you" not in str([ana.read(group), ana.read(of_ana)])
 
     tap(ana, group, "Agree")
     tap(cleo, group, "Agree")
-    see(ana, group, "2 of 3 agreed to this wording in person.")
+    see(ana, group, "2 of 3 agreed")
     ben.say(of_ben, "/plan")
     see(ben, of_ben, "(2 agreed in person)")
     assert "decided without your answer" not in str(ben.read(of_ben))

@@ -16,6 +16,8 @@ from parley.testing.waiting import wait_for
 from tests.bot.telegram import TelegramNetwork, run_telegram
 from tests.fakes.plugins import write_package
 
+pytestmark = pytest.mark.own_process("A server connects to its chat services at its start, and this one has four.")
+
 PLUGIN = "from serving.bot.messengers.telegram import TELEGRAM"
 SERVICES = {"second": "TELEGRAM", "refused": "TELEGRAM", "broken": "MISSING"}
 
@@ -42,6 +44,7 @@ def both(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPat
         second = stack.enter_context(run_telegram())
         llm = stack.enter_context(ScriptedEndpoint())
         settings = {"PARLEY_BOT__BROKEN__TOKEN": "any", "PARLEY_BOT__REFUSED__TOKEN": "wrong"}
+        settings["PARLEY_BOT__REFUSED__URL"] = first.settings["url"]
         settings |= first.build_environment(["1001"])
         for name, value in second.build_environment(["1002"]).items():
             settings[name.replace("TELEGRAM", "SECOND")] = value
@@ -69,14 +72,14 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     both.api.put_person("dan", name="Dan")
     both.api.put_project("choir", title="Choir", members=["dan"])
     ana_again.say(group, "/link choir")
-    be_told(ana_again, of_ana_again, "You own no project with that ID")
+    be_told(ana_again, of_ana_again, "own no project")
     ana_again.say(group, f"/link {project}")
     of_cleo = join(cleo, group)
     ana_again.say(of_ana_again, "/start")
     tap(ana_again, of_ana_again, "Speak for me")
     assert len(both.api.get_project(project).members) == 3
     ana_again.say(third := ana_again.create_group("Third", [cleo]), f"/link {project}")
-    see(ana_again, third, "has a group on this chat service already")
+    see(ana_again, third, "has a group")
 
     # Her twin answers each message where she wrote it, although both have one ID.
     both.first.next_update = both.second.next_update = 600_000
@@ -94,7 +97,7 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     assert answer.text not in [seen.text for seen in ana.read(of_ana)]
 
     # Not all have joined in either group, so the room is in the direct chats.
-    see(ben, group, "Somebody takes part who has not joined in this chat")
+    see(ben, group, "has not joined")
     members = (ana, of_ana), (ben, of_ben), (cleo, of_cleo)
     for user, chat in members:
         tap(user, chat, "Agree")

@@ -1,7 +1,8 @@
 """A server with the bot on a chat service, and the steps that its users often take."""
 
-import subprocess
-import sys
+import multiprocessing
+import os
+from collections.abc import Mapping
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -11,9 +12,11 @@ from memory.embedded_postgres import start_or_join
 from memory.jobs import QUEUE
 from parley.client import Client, Timeouts
 from parley.testing.bot.network import ChatNetwork, ChatUser, SeenMessage
+from parley.testing.forked_server import CAN_FORK
 from parley.testing.scripted.model import ScriptedEndpoint
 from parley.testing.server import JUNE, NO_COMPACTION, NO_ENTITIES, RUNTIME, running_server, server_environment
 from parley.testing.waiting import PATIENCE_S, wait_for
+from serving.cli import main
 from serving.workers.periodic import WATCH_TASK
 
 
@@ -52,7 +55,11 @@ class Club:
 
         def run(command: str) -> None:
             environment = server_environment(self._state, JUNE, {})
-            subprocess.run([sys.executable, "-m", "serving", command, backup], env=environment, check=True)
+            context = multiprocessing.get_context("forkserver" if CAN_FORK else "spawn")  # A fork has its imports.
+            process = context.Process(target=_run_command, args=[environment, command, str(backup)])
+            process.start()
+            process.join()
+            assert process.exitcode == 0, f"`parley {command}` failed"
 
         backup = self._state.with_suffix(".tar.gz")
         run("backup")
@@ -96,6 +103,13 @@ class Club:
             wait_for(lock_if_idle, "no message is being sent")
             self.server.kill_all()
             connection.close()
+
+
+def _run_command(environment: Mapping[str, str], *arguments: str) -> None:
+    """Become the process of a `parley` command."""
+    os.environ.clear()  # noqa: TID251  It is a process of its own.
+    os.environ.update(environment)  # noqa: TID251
+    main(arguments)
 
 
 def see(user: ChatUser, chat: str, words: str, button: str = "") -> SeenMessage:

@@ -9,6 +9,8 @@ from parley.testing.bot.club import Club
 from parley.testing.bot.journey import JourneyContract
 from slack_network import SlackNetwork, run_slack
 
+pytestmark = pytest.mark.own_process("The journey kills, restarts and restores a server with the bot in Slack.")
+
 
 @pytest.fixture(scope="module")
 def network(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SlackNetwork]:

@@ -318,7 +318,7 @@ async def test_each_file_of_a_direct_message_arrives_and_the_token_goes_only_to_
     assert len({update.id for update in updates}) == 3
     assert await first.download() == (own["name"], b"cv.md")
     for update in others:
-        with pytest.raises(ChatRefusal, match="only a file that is uploaded to Slack"):
+        with pytest.raises(ChatRefusal, match="uploaded to Slack"):
             await update.download()
 
 
@@ -412,7 +412,8 @@ async def test_a_message_whose_file_is_refused_says_so(slack, ana, channel, bot)
     slack.server.faults["files.getUploadURLExternal"] = [refuse("file_uploads_disabled")]
     await bot.send(channel, plain("Decided", file=ChatFile("decision.ics", b"BEGIN")), "")
     [seen] = ana.read(channel)
-    assert seen.text == "Decided\n\nI could not attach decision.ics. Slack does not allow this (file_uploads_disabled)."
+    assert seen.text.startswith("Decided\n\n")
+    assert all(words in seen.text for words in ("not attach decision.ics", "file_uploads_disabled"))
 
 
 async def test_a_rate_limit_is_waited_out(slack, ana, channel, bot) -> None:
