@@ -2,7 +2,6 @@
 
 import hashlib
 import tarfile
-from copy import replace
 from pathlib import Path
 from typing import Any
 
@@ -68,7 +67,7 @@ def save_state(state: Path, release: Release, file: Path) -> None:
 
 
 def _remove_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    return replace(member, uid=0, gid=0, uname="", gname="", deep=False)
+    return member.replace(uid=0, gid=0, uname="", gname="", deep=False)
 
 
 def read_release(file: Path) -> Release:
