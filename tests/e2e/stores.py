@@ -42,15 +42,6 @@ JOIN pg_tables ON (schemaname, tablename) = (table_schema, table_name)
 WHERE table_schema = 'public' AND udt_name NOT IN ('vector', 'halfvec', 'bytea') GROUP BY table_name
 """
 """By table, all but the columns that print as numbers or in hexadecimal, which is slow and shows no words."""
-STALL = sql.SQL("""
-CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-    IF (SELECT count(*) FROM event WHERE stream = {stream} AND kind = ANY({kinds})) >= {limit}
-    THEN PERFORM pg_sleep(600);
-    END IF;
-    RETURN NEW;
-END $$;
-CREATE TRIGGER stall BEFORE INSERT ON event FOR EACH ROW WHEN (NEW.stream = {stream}) EXECUTE FUNCTION stall()
-""")
 
 
 def events(server: RunningServer, stream: str) -> list[tuple[Any, ...]]:
@@ -137,18 +128,6 @@ def refuse_events(server: RunningServer, stream: str) -> Generator[None]:
             yield
         finally:
             connection.execute("ALTER TABLE event DROP CONSTRAINT refused")
-
-
-@contextmanager
-def stall_events(server: RunningServer, stream: str, kinds: list[str], limit: int) -> Generator[None]:
-    """Make appends to a stream hang once it has `limit` events of these kinds. Kill Postgres before the block ends."""
-    with psycopg.connect(_conninfo(server)) as connection:
-        connection.execute(STALL.format(stream=stream, kinds=kinds, limit=limit))
-    try:
-        yield
-    finally:
-        with psycopg.connect(_conninfo(server)) as connection:
-            connection.execute("DROP FUNCTION stall CASCADE")
 
 
 def expedite_job(server: RunningServer, key: str) -> bool:
