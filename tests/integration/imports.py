@@ -9,6 +9,7 @@ from ingestion.extraction.job import LlmExtractor
 from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
 from memory.retrieval.catalogue import is_history
+from offline import fallback
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
@@ -63,13 +64,18 @@ async def receive(
     return FileKey(upload=upload, place=0)
 
 
+def build_extractor(model: ScriptedExtraction | None):
+    return LlmExtractor(model) if model else fallback.build_extractor()
+
+
 async def read_batch(
     harness: TwinHarness, uid: str, model: ScriptedExtraction | None, twin: Twin | None = None
 ) -> bool:
     twin = twin or Twin(
         Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies()
     )  # It only reads: no lease.
-    return await QueueReader(build_ingestion_stores(harness.adapters), uid, LlmExtractor(model)).read_files(twin.memory)
+    reader = QueueReader(build_ingestion_stores(harness.adapters), uid, build_extractor(model))
+    return await reader.read_files(twin.memory)
 
 
 async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None, twin: Twin | None = None) -> None:

@@ -26,6 +26,8 @@ from parley.errors import RequestError
 from parley.identity import derive_sample_id, new_transaction
 from parley.people import Person
 
+pytestmark = pytest.mark.core
+
 
 class User:
     def __init__(self, postgres: Postgres) -> None:

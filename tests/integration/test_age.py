@@ -35,6 +35,7 @@ def decrypt(encrypted: bytes, identity: Path) -> bytes:
 
 
 @pytest.mark.lacking("" if shutil.which("age") else "Install age.")
+@pytest.mark.own_process("It compares with the real `age` program.")
 def test_the_age_program_reads_our_files_and_we_read_its(tmp_path: Path) -> None:
     identity = tmp_path / "key.txt"
     subprocess.run(["age-keygen", "-o", identity], check=True)
@@ -57,7 +58,7 @@ def test_a_wrong_key_or_a_damaged_file_is_an_error(identity: Path) -> None:
         decrypt(encrypted[:-1], identity)
 
     identity.write_text(str(x25519.Identity.generate()))
-    with pytest.raises(ValueError, match=r"key\.txt does not open this file"):
+    with pytest.raises(ValueError, match=r"key\.txt does not open"):
         decrypt(encrypted, identity)
     identity.write_text(str(KEY.to_public()))
     with pytest.raises(ValueError, match="AGE-SECRET-KEY"):

@@ -1,6 +1,6 @@
 """What a debate reads of its project's plan, and how it ends lines of it. Mediators and twins are scripted."""
 
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import AsyncIterator, Sequence
 from copy import replace
 from datetime import date, timedelta
 from itertools import count
@@ -9,7 +9,6 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from memory import embedded_postgres
 from negotiation.commands import Command
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree, Object, RequestPass
@@ -42,7 +41,6 @@ from tests.fakes.debaters import Debater, ScriptedMediator
 from tests.fakes.room_people import make_config
 from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
-from tests.stores_fixtures import new_database
 
 PEOPLE = ("ana", "ben", "cleo")
 MONDAYS = "We meet on Mondays."
@@ -110,13 +108,6 @@ class Team:
 
 
 @pytest.fixture
-def database(postgres_folder: Path) -> Iterator[str]:
-    server = embedded_postgres.start_or_join(postgres_folder)
-    with new_database(server) as created:
-        yield created.build_conninfo(server)
-
-
-@pytest.fixture
 async def team(
     tmp_path: Path, database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[Team]:
@@ -173,6 +164,7 @@ async def test_a_plan_that_is_too_long_keeps_the_lines_that_the_room_names(
     assert [MONDAYS in briefing.project.lines.values() for briefing in team.mediators["new"].briefings] == [False, True]
 
 
+@pytest.mark.core
 async def test_who_gave_way_is_told_only_to_those_who_could_read_it_and_until_it_is_withdrawn(team: Team) -> None:
     await team.decide("all", propose(MONDAYS, share=SHARE))
     await team.decide("two", propose(ONLINE, share="Ben: gives up the office."), ("ana", "ben"))
@@ -188,6 +180,7 @@ async def test_who_gave_way_is_told_only_to_those_who_could_read_it_and_until_it
     assert await list_shares(PEOPLE) == []
 
 
+@pytest.mark.core
 async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(
     team: Team, monkeypatch: pytest.MonkeyPatch
 ) -> None:

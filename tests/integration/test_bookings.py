@@ -18,6 +18,8 @@ from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
+pytestmark = pytest.mark.core
+
 
 def make_slot(hour: int) -> dict[str, str]:
     return {"start": f"2026-06-12T{hour}:00:00Z", "end": f"2026-06-12T{hour + 2}:00:00Z"}

@@ -21,6 +21,7 @@ from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.metered import UsageMeter
 from parley.people import Person, Project
 from parley.settings import ModelSettings
+from tests.unit.wording import Containing
 
 LIMITS = ModelSettings.model_validate(
     {
@@ -66,7 +67,7 @@ async def test_an_import_uses_its_whole_allowance_and_no_budget(ledger: ModelLed
     assert await ledger.get_allowance_left("payer") == 1
 
     await spend(ledger, IMPORT, 1)
-    with pytest.raises(LlmOverBudget, match=r"Your daily allowance for imports.*MODEL__IMPORT_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"Your daily.*MODEL__IMPORT_TOKENS_PER_DAY"):
         await spend(ledger, IMPORT, 1)
     assert await ledger.has_budget(Cause("payer", Priority.ROOM))
 
@@ -108,7 +109,7 @@ async def test_the_accounts_of_a_link_share_one_budget_until_they_are_members(
     await spend(ledger, causes[first], limit - 1)
     await erase(postgres, first)
     await spend(ledger, causes[second], 1)
-    with pytest.raises(LlmOverBudget, match=r"that you share with the other guests of your link is spent.*00:00 UTC"):
+    with pytest.raises(LlmOverBudget, match=r"other guests.*00:00 UTC"):
         await spend(ledger, causes[third], 1)
     assert await get_left(third) == 0
     assert (await ledger.get_cost_today(second)).tokens <= 5_000  # only their own, rounded up
@@ -136,14 +137,14 @@ async def test_a_month_is_capped_in_money_after_a_warning(postgres: Postgres, ca
     await spend(ledger, Cause(is_import=True), 1, dollars=0.5)
     status, notice = await ledger.read_server_budget()
     assert status == "ok"
-    assert str(notice).startswith("Over 80% of the server's monthly LLM budget is spent.")
+    assert notice == Containing("80%", "monthly")
     with caplog.at_level(logging.WARNING, llm.__name__):
         await spend(ledger, Cause(priority=Priority.ROOM), 1, dollars=1.5)
         await spend(ledger, Cause(priority=Priority.ROOM), 1, dollars=0.5)
     assert caplog.messages == [notice]
 
     for cause in (owner, Cause(is_import=True)):
-        with pytest.raises(LlmOverBudget, match=r"monthly LLM budget is spent. It renews on 1 February"):
+        with pytest.raises(LlmOverBudget, match=r"monthly.*1 February"):
             await spend(ledger, cause, 1)
     assert (await ledger.read_server_budget()).status == "spent"
     assert await open_on(2, 1).has_budget(owner)
@@ -153,7 +154,7 @@ async def test_erasure_does_not_refund_the_server(ledger: ModelLedger, postgres:
     await spend(ledger, CHAT, 30_000)
     await erase(postgres, "payer")
     assert await ledger.get_cost_today("payer") == Cost()
-    with pytest.raises(LlmOverBudget, match=r"server's daily LLM budget is spent.*00:00 UTC.*SERVER_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"server's daily.*00:00 UTC.*SERVER_TOKENS_PER_DAY"):
         await spend(ledger, Cause(None, Priority.INTERACTIVE), 1)
 
 

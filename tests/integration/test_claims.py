@@ -1,14 +1,13 @@
 """Corrections outlast a second reading of their source, on real stores. All LLM answers here are scripted."""
 
 import json
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 from unittest.mock import patch
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.project_context import search_shared_documents
 from actors.knowing.profile.corrections import build_correction_events
@@ -28,7 +27,7 @@ from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, answer_extraction, claim
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import drain, message, receive, telegram
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 from tests.unit.actors.world import ManualClock
 
 DIET = "I am vegetarian."
@@ -39,14 +38,6 @@ REST = ["Loves chess", "Loves sailing"]
 REMOVALS = ["not_me", "forget", "erase"]
 CHANGES = [*REMOVALS, "not_any_more", "ended in chat", "do_not_use"]
 both_forms = pytest.mark.parametrize("form", ["note", "page"])
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("claims"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 class Reader(ScriptedExtraction):
@@ -209,6 +200,7 @@ async def test_an_edit_and_a_changed_budget_stay(ana: Member, form: str) -> None
 @both_forms
 @pytest.mark.parametrize("model", [None, Reader()])
 @pytest.mark.parametrize("change", [*REMOVALS, "not_any_more"])
+@pytest.mark.core
 async def test_the_words_do_not_return(ana: Member, form: str, change: str, model: Reader | None) -> None:
     journal = ana.harness.adapters.journal
     project = await ana.harness.project(ana.uid, ana.uid)

@@ -3,6 +3,7 @@
 from datetime import UTC, datetime
 
 import psycopg
+import pytest
 
 from memory.jobs import NewJob, count_jobs, enqueue
 from memory.journal.connections import ConnectionStore
@@ -14,6 +15,8 @@ from memory.postgres import Postgres
 from negotiation.room_state.journal import build_opening
 from parley.clock import FixedClock
 from tests.fakes.room_people import make_config
+
+pytestmark = pytest.mark.core
 
 SET_BACK = """
 UPDATE outbox SET available_at = now() + '1 day';

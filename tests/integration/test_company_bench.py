@@ -8,6 +8,11 @@ import pytest
 from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 
+pytestmark = [
+    pytest.mark.usefixtures("one_root"),
+    pytest.mark.own_process("The benchmark starts the server that it measures."),
+]
+
 
 def chat(call: Call) -> str:
     return "From the twin. [no statement]" if "<evidence>" in call.prompt else "From the plain chat."

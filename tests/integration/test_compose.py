@@ -12,6 +12,8 @@ from parley.settings import REPOSITORY, Settings, load_settings
 from parley.testing.waiting import wait_for
 from tests.deploy_files import services
 
+pytestmark = pytest.mark.own_process("It runs Compose, or the shell scripts of the containers.")
+
 MINIMAL_ENV = {"PATH": os.environ["PATH"]}
 COMPOSE = next(
     (c for c in ("docker compose", "docker-compose") if "Compose v" in subprocess.getoutput(f"{c} version")), ""

@@ -31,6 +31,8 @@ from parley.errors import IngestionError, RequestError
 from parley.people import Person
 from parley.settings import load_settings
 
+pytestmark = pytest.mark.core
+
 SETTINGS = {
     "twitter": {"bearer_token": "b"},
     "telegram": {"api_id": "1", "api_hash": "h"},

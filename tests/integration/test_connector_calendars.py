@@ -40,6 +40,7 @@ PRIVATE_REDIRECT = Answer(302, headers={"Location": f"http://127.0.0.2/{SECRET}"
 @pytest.mark.parametrize(
     ("answer", "code"), [(PRIVATE_REDIRECT, "forbidden_address"), (Answer(body=b"<p>Log in</p>"), "malformed")]
 )
+@pytest.mark.core
 async def test_subscription_is_rejected_without_its_url(answer: Answer, code: str) -> None:
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError) as rejection:
         await CONNECTORS.fetch("ical", {"name": "Work", "url": f"{site.base_url}/{SECRET}"}, {})
@@ -48,12 +49,14 @@ async def test_subscription_is_rejected_without_its_url(answer: Answer, code: st
 
 
 @pytest.mark.parametrize("answer", [PRIVATE_REDIRECT, Answer(207, PRIVATE_HOME, "text/xml")])
+@pytest.mark.core
 async def test_caldav_server_cannot_lead_into_a_private_network(answer: Answer) -> None:
     config = {"name": "Home", "username": "ana", "password": SECRET}
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError, match="private network"):
         await CONNECTORS.fetch("caldav", config | {"url": site.base_url}, {})
 
 
+@pytest.mark.core
 async def test_a_key_follows_a_redirect_only_within_its_origin() -> None:
     host = ConnectorHost("diary", FixedClock(NOW), **LOCAL)
     with HttpServer(lambda _: Answer()) as other:
@@ -65,6 +68,7 @@ async def test_a_key_follows_a_redirect_only_within_its_origin() -> None:
     assert keys_sent == [2, 2, 0]
 
 
+@pytest.mark.core
 def test_webcal_is_encrypted_and_stays_so() -> None:
     address = parse_url("webcal://calendar.example/a.ics")
     assert str(address) == "https://calendar.example/a.ics"

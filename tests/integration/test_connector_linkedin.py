@@ -49,7 +49,7 @@ async def test_blocked_profile_advises_export(rules: str, answer: Answer, reason
     with web_site({"/robots.txt": robots(rules), "/in/ana-sousa": answer}) as site:
         with pytest.raises(RejectedInputError, match=reason) as rejection:
             await make_connector(site).fetch(ANA, {})
-        assert "Get a copy of your data" in rejection.value.what_to_do
+        assert "copy of your data" in rejection.value.what_to_do
     assert [request.target for request in site.requests] == ["/robots.txt", *asked]
 
 

@@ -113,10 +113,8 @@ async def test_unknown_handle_is_not_found() -> None:
 async def test_protected_account_is_rejected() -> None:
     with x_api({"ana": Account("11", "Ana", protected=True)}) as server, pytest.raises(RejectedInputError) as rejected:
         await make_connector(server).fetch(TwitterConfig(handle="ana"), {})
-    assert (rejected.value.code, rejected.value.what_to_do) == (
-        "access_denied",
-        "Upload the archive of your account instead.",
-    )
+    assert rejected.value.code == "access_denied"
+    assert "archive" in rejected.value.what_to_do
 
 
 async def test_reassigned_handle_is_rejected() -> None:

@@ -10,6 +10,8 @@ import pytest
 from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.usefixtures("one_root", "remembered_vectors")
+
 TEAM = {
     "name": "garden",
     "project": "A garden's website.",

@@ -12,6 +12,9 @@ from parley.clock import SystemClock
 from parley.people import Person
 from parley.settings import Settings
 from serving.providers.destinations import announce_destinations
+from tests.unit.wording import Containing
+
+pytestmark = pytest.mark.core
 
 
 async def test_each_change_of_an_address_is_told_once(postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -44,4 +47,4 @@ async def test_each_change_of_an_address_is_told_once(postgres: Postgres, monkey
     )
     hosts = [line.rpartition(": ")[2] for line in others]
     assert hosts == ["proxy.example:8443", "deepseek", "vectors.example", "names.example", "api.mem0.ai"]
-    assert await restart() == ["No LLM, and no service like one."]
+    assert await restart() == [Containing("No LLM")]

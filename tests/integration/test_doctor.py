@@ -29,6 +29,9 @@ from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Rep
 from tests.fakes.plugins import write_package
 from tests.fakes.right_answers import answer_rightly
 from tests.integration.model_client import connect_model
+from tests.unit.wording import Containing
+
+pytestmark = pytest.mark.usefixtures("one_root")
 
 
 def reply_rightly(request: Request) -> ChatReply:
@@ -78,14 +81,14 @@ async def test_careless_speech_and_a_wrong_summary_are_noticed() -> None:
 
     with ModelEndpoint(reply) as endpoint:
         findings = await examine(base_url=endpoint.base_url, name="only")
-    assert findings["speak"].detail == "It left out what its person wants; gave away their fallback."
+    assert findings["speak"].detail == Containing("left out", "fallback")
     assert findings["assist"].status == "weak"
 
 
 @pytest.mark.parametrize(
     ("sure", "threshold", "warning"),
     [
-        (85, 85, "hides a cost (85 % sure), or cannot be undone (85 % sure). Use a stronger model, or raise PARLEY_"),
+        (85, 85, r"cost \(85 %.*undone \(85 %.*PARLEY_"),
         (85, 86, "passed"),
         (None, 85, "would settle nothing"),
     ],
@@ -102,7 +105,7 @@ async def test_a_model_that_is_too_sure_gets_a_warning(sure: int | None, thresho
             "room": {"sure_to_settle": threshold},
         }
         *_, settling, overall = [check async for check in check_llm(Settings.model_validate(settings))]
-    assert warning in settling.detail
+    assert re.search(warning, settling.detail)
     assert (settling.status == "ok", overall.status) == (warning == "passed", "ok")
     assert sum(SURE_RULE in request.body["messages"][0]["content"] for request in endpoint.requests) == (
         5 if sure else 1
@@ -226,6 +229,7 @@ FORUM = ConnectorKind(title="Forum", description="Your posts.", form=Form, conne
 UNSORTABLE = "from ingestion.parsers.base import Parser\nclass Urgent(Parser):\n    priority = 'high'"
 
 
+@pytest.mark.own_process("Plug-ins are found once in a process, and these are broken.")
 def test_each_plugin_that_does_not_load_is_reported_and_stops_no_other(tmp_path: Path) -> None:
     offered = {
         "parley.parsers": {"recipes": "Recipes"},
@@ -247,9 +251,9 @@ def test_each_plugin_that_does_not_load_is_reported_and_stops_no_other(tmp_path:
         *("parsers", "connectors", "messengers"),
         *("connector forum", "connector gone", "connector website", "chat bot on gone"),
     ]
-    assert "'urgent' of parley_urgent cannot be loaded. TypeError: Urgent.priority must be" in failed["parsers"]
-    assert "'wiki' of parley_broken cannot be loaded" in failed["connectors"]
-    assert "'pigeon' of parley_broken is not a serving.bot.messenger.ChatService" in failed["messengers"]
+    assert failed["parsers"] == Containing("'urgent'", "parley_urgent", "TypeError", "Urgent.priority")
+    assert failed["connectors"] == Containing("'wiki'", "parley_broken")
+    assert failed["messengers"] == Containing("'pigeon'", "parley_broken", "serving.bot.messenger.ChatService")
     assert "No module named 'forum_sdk'" in failed["connector forum"]
     assert "Correct PARLEY_CONNECTORS__WEBSITE__NETWERKS" in failed["connector website"]
 

@@ -21,6 +21,8 @@ from parley.identity import derive_id
 from parley.people import Person, Project
 from tests.stores_fixtures import get_conninfo
 
+pytestmark = pytest.mark.core
+
 _numbers = count()
 
 

@@ -18,6 +18,8 @@ from graph import embedded_falkordb
 from parley.system.processes import ProcessId, ServerFailed
 from parley.testing.waiting import PATIENCE_S
 
+pytestmark = [pytest.mark.own_process("Starting, stopping and killing FalkorDB is the subject."), pytest.mark.core]
+
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
 import sys
@@ -121,6 +123,7 @@ def test_stop_keeps_data(folder: Path) -> None:
     assert count_people(embedded_falkordb.start_or_join(folder)) == 1
 
 
+@pytest.mark.slow
 def test_a_failed_download_gets_advice(folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("parley.system.downloads.INSTALL_ROOTS", (tmp_path / "downloads",))
     monkeypatch.setenv("PIP_NO_INDEX", "1")
@@ -164,6 +167,7 @@ def test_start_does_not_read_the_environment_that_other_threads_change(folder: P
     subprocess.run([sys.executable, "-c", script, folder], cwd=REPOSITORY, check=True)
 
 
+@pytest.mark.slow
 def test_libraries_that_the_machine_lacks_are_downloaded_and_used(
     folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

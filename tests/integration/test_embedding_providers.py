@@ -9,6 +9,8 @@ from aiohttp.test_utils import RawTestServer
 
 from memory.encoders.remote_embedding import OpenAIEmbedder
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 type Json = dict[str, Any]
 
 

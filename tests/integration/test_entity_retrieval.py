@@ -1,10 +1,8 @@
 """Named entities lead chat retrieval to people and places, on real stores and with spaCy."""
 
-from collections.abc import AsyncIterator
 from unittest.mock import AsyncMock
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.retrieval import RetrievalRequest
 from ingestion.entities import EntityExtractor, select_backends
@@ -13,7 +11,7 @@ from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 SISTER = "Maria Lindqvist is my sister."
 BAKERY = "Maria Lindqvist sells sourdough."
@@ -25,14 +23,6 @@ DISTRACTORS = [
     for job in ("office", "summer", "teaching", "delivery")
     for what in ("long trips across town", "visiting many places", "travelling abroad")
 ]
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("entities"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def import_notes(harness: TwinHarness, uid: str) -> None:

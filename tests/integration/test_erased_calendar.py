@@ -1,8 +1,5 @@
 """The days away that a twin has told a mediator go with the calendar that they came from."""
 
-from collections.abc import AsyncIterator
-from pathlib import Path
-
 import pytest
 
 from actors.hosting.jobs import LlmTwinJobs
@@ -23,7 +20,9 @@ from tests.fakes.debaters import Debater
 from tests.fakes.room_people import make_config
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import receive
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+
+pytestmark = pytest.mark.core
 
 CALENDAR = b"""BEGIN:VCALENDAR
 VERSION:2.0
@@ -36,12 +35,6 @@ END:VEVENT
 END:VCALENDAR
 """
 AWAY = "Away all day: 3 Jul to 5 Jul 2026."
-
-
-@pytest.fixture
-async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def test_days_away_reach_only_the_mediator_and_are_erased_with_their_calendar(harness: TwinHarness) -> None:

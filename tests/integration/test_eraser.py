@@ -1,6 +1,5 @@
 """The eraser against real stores: completeness, crash recovery and compaction."""
 
-from collections.abc import AsyncIterator
 from copy import replace
 from datetime import timedelta
 from pathlib import Path
@@ -33,18 +32,12 @@ from serving.erasure.receipts import ErasureTarget
 from serving.erasure.rooms import erase_notes
 from tests.fakes.events import make_stated
 from tests.integration.erasure import make_eraser
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 from tests.profiles import NOW, make_entry
 from tests.raw_files import search_files
 from tests.room_configs import configure_room
 
-
-@pytest.fixture(scope="module")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("eraser"), fresh_database, falkordb_socket) as harness:
-        yield harness
+pytestmark = pytest.mark.core
 
 
 async def create_person(harness: TwinHarness, uid: str, notes: str) -> ErasureTarget:
@@ -270,6 +263,7 @@ async def finish_erasures(eraser: Eraser) -> None:
         await eraser.catch_up()
 
 
+@pytest.mark.own_process("The graph is emptied by a command that the operator sets.")
 async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHarness, tmp_path: Path) -> None:
     targets = [await create_person(harness, uid, "I love medlars.") for uid in ("day-one", "day-two")]
     eraser = make_eraser(harness, empty_graph=f"mktemp {tmp_path}/run-XXXXXX")
@@ -291,6 +285,7 @@ async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHar
         assert "graph" not in " ".join(receipt.remains)
 
 
+@pytest.mark.own_process("The graph is emptied by a command that the operator sets.")
 async def test_rebuild_takes_turns_beside_running_twins_and_survives_a_restart(
     harness: TwinHarness, tmp_path: Path
 ) -> None:
@@ -333,6 +328,7 @@ async def test_scheduled_erasure_ends_honestly_once_the_command_is_unset(harness
     assert "EMPTY_GRAPH" in receipt.remains[-1]
 
 
+@pytest.mark.own_process("The graph is emptied by a command that the operator sets.")
 async def test_graph_files_lose_only_the_erased_persons_facts(
     harness: TwinHarness, graph: FactGraph, request: pytest.FixtureRequest
 ) -> None:

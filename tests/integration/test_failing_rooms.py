@@ -1,7 +1,5 @@
 """Rooms whose set-up fails are retried, then aborted, and stay readable."""
 
-from collections.abc import AsyncIterator
-from pathlib import Path
 from unittest.mock import AsyncMock
 
 import pytest
@@ -13,13 +11,7 @@ from negotiation.room_state.state import RoomHistory
 from negotiation.view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import make_config, make_list
-from tests.integration.twin_fixtures import TwinHarness, open_harness
-
-
-@pytest.fixture
-async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        yield harness
+from tests.integration.twin_fixtures import TwinHarness
 
 
 async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:

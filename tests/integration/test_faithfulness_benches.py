@@ -10,6 +10,8 @@ import pytest
 from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.usefixtures("remembered_vectors")
+
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     assert run_evals([name, "--data", str(data), "--out", str(data / "out"), *more]) == 0
@@ -33,6 +35,7 @@ def test_prefeval_finds_the_preference_that_a_question_is_about(
     assert "below plain cosine" in capsys.readouterr().out
 
 
+@pytest.mark.own_process("The benchmark starts stores of its own.")
 def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
     days = {
         "8 May": [("Ana", "Which instrument do you play?"), ("Bo", "The oboe."), ("Cy", "The tuba.")],

@@ -18,6 +18,8 @@ from parley.errors import RetrievalError
 from parley.records import Fact
 from tests.graph_fixtures import NOW, WordsEmbedder
 
+pytestmark = [pytest.mark.own_process("It kills the graph server."), pytest.mark.core]
+
 ANA = twin("ana", "Ana")
 
 

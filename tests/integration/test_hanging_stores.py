@@ -23,6 +23,8 @@ from parley.system import concurrency
 from tests.fakes.hanging import hanging, read_pid
 from tests.graph_fixtures import NOW, WordsEmbedder
 
+pytestmark = [pytest.mark.own_process("It suspends the store's server."), pytest.mark.core]
+
 TIMEOUT_S = 60
 """Were there no deadline, nothing below would ever end; how long it takes on a busy machine is not tested."""
 

@@ -1,13 +1,9 @@
 """How the health check and the metrics report failing work."""
 
 import asyncio
-from collections.abc import AsyncIterator
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import Mock
-
-import pytest
 
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
@@ -15,13 +11,7 @@ from memory.metrics import MetricsStore
 from parley.errors import LlmError
 from serving.api.monitoring import get_health, render_server_metrics
 from serving.workers.scheduler import Scheduler
-from tests.integration.twin_fixtures import TwinHarness, open_harness
-
-
-@pytest.fixture
-async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        yield harness
+from tests.integration.twin_fixtures import TwinHarness
 
 
 def make_services(harness: TwinHarness) -> Any:

@@ -1,13 +1,12 @@
 """Messages in bulk share vectors in the search index, but are found, cited and deleted one by one."""
 
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 from unittest.mock import AsyncMock
 
 import psycopg
 import pytest
-import pytest_asyncio
 
 from actors.chatting.retrieval import RetrievalRequest
 from actors.knowing.indexing import Indexer
@@ -23,17 +22,9 @@ from serving.erasure.receipts import ErasureTarget
 from tests.contracts.memories import KAYAK, NOW, make_messages
 from tests.e2e.exports import make_whatsapp_export
 from tests.integration.erasure import make_eraser
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 CHAT = "WhatsApp Chat with Ben.txt"
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("windows"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 def make_export(name: str, count: int) -> Any:
@@ -121,6 +112,7 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     assert KAYAK not in stored
 
 
+@pytest.mark.core
 async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fresh_database: str) -> None:
     uid = await harness.person("erin")
     adapters = harness.adapters

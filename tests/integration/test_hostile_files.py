@@ -12,6 +12,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType
 
+import pytest
+
 from ingestion.parsers.base import HTTP_STATUS, RejectedInputError
 from ingestion.parsers.registry import parse_file
 from parley.settings import REPOSITORY
@@ -71,6 +73,7 @@ def large_pdf(pages: int, lines: int, ballast: int) -> bytes:
     return data.replace(b"%PDF-1.4\n", b"%PDF-1.4\n900000 0 obj\n" + picture + b"\nendobj\n", 1)
 
 
+@pytest.mark.own_process("It measures the peak memory of a fresh process.")
 def test_pdf_of_twenty_megabytes_is_read_in_little_memory(tmp_path: Path) -> None:
     file = tmp_path / "large.pdf"
     file.write_bytes(large_pdf(200, 60, 18 << 20))  # its table is wrong too, so that the whole file is looked through

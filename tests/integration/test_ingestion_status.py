@@ -4,7 +4,6 @@ In 0.3.0 it could show a source as polled without the upload that the poll had m
 """
 
 from collections.abc import AsyncIterator, Mapping
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import Mock
@@ -16,19 +15,18 @@ from ingestion.polling import ConnectorPoller
 from memory.journal.connections import ConnectionKey, SourceConnection
 from serving.api.sources import IngestionOut, get_ingestion_status
 from serving.composition import Adapters
-from tests.integration.twin_fixtures import open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 SITE = ConnectionKey(person="ana", kind="website", name="hers")
 PAGE = FetchedFile(name="page.md", media_type="text/markdown", data=b"I love plums.")
 
 
 @pytest.fixture
-async def adapters(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[Adapters]:
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        await harness.person("ana")
-        await harness.adapters.connections.put(SITE, {"address": "ana.example"}, {}, None)
-        yield harness.adapters
-        await harness.adapters.connections.delete(SITE)
+async def adapters(harness: TwinHarness) -> AsyncIterator[Adapters]:
+    await harness.person("ana")
+    await harness.adapters.connections.put(SITE, {"address": "ana.example"}, {}, None)
+    yield harness.adapters
+    await harness.adapters.connections.delete(SITE)
 
 
 async def read_status(adapters: Adapters) -> IngestionOut:

@@ -9,6 +9,8 @@ import pytest
 
 from parley.settings import REPOSITORY
 
+pytestmark = pytest.mark.own_process("The installer is a shell script.")
+
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:

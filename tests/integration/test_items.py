@@ -1,10 +1,8 @@
 """Item deduplication, edits, retractions and attribution on real stores."""
 
-from collections.abc import AsyncIterator
 from unittest.mock import patch
 
 import pytest
-import pytest_asyncio
 
 from parley.events.imports import AppointmentImported, ItemImported
 from parley.events.project import PassageShared
@@ -13,17 +11,10 @@ from parley.identity import new_transaction, person_group, project_address
 from parley.journal import select_events
 from parley.people import Person as Registered
 from tests.integration.imports import events, load_knowledge, message, telegram
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+from tests.unit.wording import Containing
 
 HOUR = 3600  # The ID of a test message is also its time in seconds.
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("items"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def test_only_own_messages_become_preferences(harness: TwinHarness) -> None:
@@ -106,11 +97,12 @@ async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarnes
     at = (await events(harness, uid, AppointmentImported))[-1].occurred_at
     facts = [x for x in await harness.graph.list_facts(person_group(uid), at) if x.relation == "AVAILABLE"]
     assert [fact.text for fact in facts if fact.attributes["kind"] == "busy"] == [
-        "Sven is busy from 2026-06-10 12:30 to 2026-06-10 13:30 UTC: lunch"
+        Containing("Sven", "2026-06-10 12:30", "2026-06-10 13:30 UTC", "lunch")
     ]
     assert "free" in {fact.attributes["kind"] for fact in facts}
 
 
+@pytest.mark.core
 async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> None:
     uid = await harness.person("tara")
     await harness.activate(uid)
@@ -135,6 +127,7 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     assert len(private) >= 1
 
 
+@pytest.mark.core
 async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness) -> None:
     uid = await harness.person("wanda")
     await harness.activate(uid)
@@ -153,6 +146,7 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     } == {True}
 
 
+@pytest.mark.core
 async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: TwinHarness) -> None:
     uid = await harness.person("synced")
     await harness.activate(uid)
@@ -166,6 +160,7 @@ async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: T
     assert not select_events(await harness.adapters.journal.read(project_address(uid)), PassageShared)
 
 
+@pytest.mark.core
 async def test_a_note_keeps_its_secret_when_a_later_upload_shares_it(harness: TwinHarness) -> None:
     uid = await harness.person("resharer")
     await harness.activate(uid)
@@ -178,6 +173,7 @@ async def test_a_note_keeps_its_secret_when_a_later_upload_shares_it(harness: Tw
     assert [passage.text for passage in shared] == ["The hall is booked."]
 
 
+@pytest.mark.core
 async def test_later_export_does_not_make_private_message_public(
     harness: TwinHarness,
 ) -> None:

@@ -15,6 +15,8 @@ from memory.postgres import Connection, Postgres
 from parley.testing.waiting import PATIENCE_S
 from tests.stores_fixtures import get_conninfo
 
+pytestmark = pytest.mark.core
+
 
 async def queue(postgres: Postgres, *jobs: NewJob) -> None:
     async def work(connection: Connection) -> None:

@@ -1,7 +1,7 @@
 """Large imports on real stores, with a lowered threshold and one message per batch. LLM answers are scripted."""
 
 import re
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from copy import replace
 from dataclasses import dataclass
 from datetime import date
@@ -10,8 +10,8 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-import pytest_asyncio
 
+from actors.hosting.directory import Directory
 from actors.knowing.profile.memories import build_memories
 from ingestion.entities import EntityExtraction
 from ingestion.events.mentions import MentionTagger
@@ -41,7 +41,7 @@ from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import build_file, drain, events, message, read_batch, receive, telegram
 from tests.integration.rereading import Owner
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 OLDEST = "I am vegan."
 RECENT = "I love sushi."
@@ -51,14 +51,6 @@ NEWEST_FIRST = [[text] for text in reversed(HISTORY)]
 LAST_TWO = ReadingChoice(since=date(2024, 6, 1))
 PAUSED = ReadingChoice(state="paused")
 FINDS_SUSHI = claim("like", RECENT, "sushi")
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("large"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 @dataclass
@@ -106,7 +98,6 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("ingestion.steps.new_content._MAX_MESSAGES_AT_ONCE", 6)
     monkeypatch.setattr("memory.journal.reading_choice.LARGE_IMPORT_CHARS", 300)
     monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 1)
-    monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     postgres = harness.adapters.postgres
     twin = await harness.activate(uid, is_importing=harness.adapters.documents.has_unfinished_import)
@@ -142,6 +133,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     assert sorted(list_sent(model), key=len) == [[OLDEST], [*FILLER, RECENT]]  # Both are sent at once.
 
 
+@pytest.mark.core
 async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(owner: Uploader) -> None:
     first, second = [await owner.harness.project(name, owner.uid) for name in ("choir", "club")]
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), first)
@@ -208,6 +200,7 @@ async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader,
     assert (ending.effect, ending.waits) == ("ended", not in_chat)  # An import ends no limit without asking.
 
 
+@pytest.mark.core
 async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Uploader) -> None:
     project = await owner.harness.project("band", owner.uid)
     ending = "I am not vegan."
@@ -219,6 +212,7 @@ async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Upl
     assert notice.event.fingerprints == (fingerprint_sentence(ending),)
 
 
+@pytest.mark.core
 async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(owner: Uploader) -> None:
     project = await owner.harness.project("team", owner.uid)
     older = "I really like sushi."
@@ -231,6 +225,7 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
 
 
 @pytest.mark.parametrize("change", ["private", "not_me"])
+@pytest.mark.core
 async def test_an_older_message_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
     project = await owner.harness.project(f"hid-{owner.uid}", owner.uid)
     older = "I really like sushi."
@@ -250,6 +245,7 @@ async def test_rereading_hides_the_ending_of_a_secret(owner: Uploader) -> None:
     assert (await owner.find(ending)).private
 
 
+@pytest.mark.core
 async def test_nothing_more_is_shared_after_leaving_the_project(owner: Uploader) -> None:
     project = await owner.harness.project("quartet", owner.uid)
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), project)
@@ -275,6 +271,7 @@ async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
     assert list_sent(model) == NEWEST_FIRST
 
 
+@pytest.mark.core
 async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploader) -> None:
     project = await owner.harness.project("flat", owner.uid)
     await owner.upload(HISTORY, project=project)
@@ -307,6 +304,7 @@ async def test_an_offline_job_runs_step_after_step_until_its_time_is_up(
     adapters = owner.harness.adapters
     monkeypatch.setattr("serving.workers.tasks._MAX_JOB_S", limit_s)
     monkeypatch.setattr(WorkerPool, "run", lambda _, step, *args: step(adapters, *args))
+    monkeypatch.setattr(Directory, "twin", lambda *_: make_handle(owner.twin))  # A real handle would start Ray.
     await owner.upload(HISTORY)
 
     outcome = await Dispatcher(adapters)(READ_TEXT_TASK, {"person": owner.uid})
@@ -396,6 +394,7 @@ async def test_a_halted_import_keeps_what_was_read_until_it_is_uploaded_again(
     assert list_sent(model) == NEWEST_FIRST
 
 
+@pytest.mark.core
 async def test_paused_text_reaches_a_later_uploads_project_only_once_it_is_read(owner: Uploader) -> None:
     project = await owner.harness.project("ramblers", owner.uid)
     model = ScriptedExtraction()
@@ -441,6 +440,7 @@ async def test_an_import_stays_large_when_its_copy_takes_over(owner: Uploader, m
     assert text.is_of_large_import
 
 
+@pytest.mark.core
 async def test_no_provider_is_asked_for_the_names_in_a_paused_import(owner: Uploader) -> None:
     adapters = owner.harness.adapters
     await owner.upload(["I met Rosa in Lisbon."], ScriptedExtraction(), reading=PAUSED)

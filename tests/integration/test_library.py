@@ -25,6 +25,8 @@ from parley.settings.model_choice import LLM_VARIABLES
 from parley.testing import Move, Scenario, ScriptedEndpoint, ScriptedLlm, entry
 from parley.testing.endpoint import EndpointResponse, build_completion, build_error, find_schema_name
 
+pytestmark = pytest.mark.usefixtures("one_root", "remembered_vectors")
+
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"
 OFFLINE = {name: value for name, value in os.environ.items() if not name.startswith(LLM_VARIABLES)}
@@ -47,6 +49,7 @@ def list_blocks(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
 
 
+@pytest.mark.own_process("It checks what a fresh interpreter imports and starts.")
 def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_folder(tmp_path: Path) -> None:
     code = list_blocks("python")[0]
     assert len(code.splitlines()) == 10
@@ -88,6 +91,7 @@ def run_notebook() -> nbformat.NotebookNode:
     return client.execute(cwd=NOTEBOOK.parent, env=OFFLINE)
 
 
+@pytest.mark.own_process("A notebook runs in a kernel.")
 def test_the_notebook_gives_its_saved_output_in_a_real_kernel() -> None:
     saved = [cell.get("outputs") for cell in nbformat.read(NOTEBOOK, as_version=4).cells]
     assert any(saved)
@@ -207,6 +211,7 @@ def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: CountingEndp
         decide("How do we celebrate?", [ana]) if schema else ana.ask("What do I want?")
 
 
+@pytest.mark.own_process("A saved twin must not depend on the process that saved it.")
 def test_another_process_loads_a_twin_and_its_file_again_without_a_call(llm: CountingEndpoint, tmp_path: Path) -> None:
     diary = tmp_path / "diary.md"
     diary.write_text("I keep things plain these days.")

@@ -16,6 +16,8 @@ from parley.settings import Settings
 from tests.cli import run_evals
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 
 def build_request() -> dict[str, Any]:
     return {"model": "any", "messages": [{"role": "user", "content": "Hello"}]}

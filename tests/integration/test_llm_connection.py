@@ -10,6 +10,8 @@ from parley.settings import Settings
 from serving.auth.encryption import build_cipher
 from serving.providers.llm_connection import ActiveLlm, LlmConnection
 
+pytestmark = pytest.mark.core
+
 CONNECTION = LlmConnection(base_url="https://llm.example/v1", api_key="sk-stored", name="stored")
 
 

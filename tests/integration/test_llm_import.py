@@ -1,11 +1,7 @@
 """Importing files with an LLM, on real stores. All LLM answers here are scripted."""
 
-from collections.abc import AsyncIterator
-
 import pytest
-import pytest_asyncio
 
-from ingestion.extraction.job import LlmExtractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
@@ -16,17 +12,17 @@ from parley.events.project import PassageShared
 from parley.identity import project_address
 from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
-from tests.integration.imports import build_file, drain, events, load_statements, message, receive, telegram
-from tests.integration.twin_fixtures import TwinHarness, open_harness
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("model-files"), fresh_database, falkordb_socket) as harness:
-        yield harness
-
+from tests.integration.imports import (
+    build_extractor,
+    build_file,
+    drain,
+    events,
+    load_statements,
+    message,
+    receive,
+    telegram,
+)
+from tests.integration.twin_fixtures import TwinHarness
 
 TEXT = "I love sushi and sashimi."
 SUSHI, SASHIMI = (claim("like", "I love", thing) for thing in ("sushi", "sashimi"))
@@ -81,6 +77,7 @@ async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
 
 
 @pytest.mark.parametrize("form", ["note", "export"])
+@pytest.mark.core
 async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarness, form: str) -> None:
     uid = await harness.person(f"discreet-{form}")
     file = build_file(form, uid, "The oaks are tall.", TEXT)
@@ -103,7 +100,7 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
         place = await receive(harness, uids[form], build_file(form, uids[form], text))
         await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(place)
         await drain(harness, uids[form], model)
-    twin = await harness.activate(uids["chat"], extractor=LlmExtractor(model))
+    twin = await harness.activate(uids["chat"], extractor=build_extractor(model))
     await harness.say(uids["chat"], text, "s", "m")
     await twin.replier.reply("s", "m")
     chat, note, export = [

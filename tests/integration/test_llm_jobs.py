@@ -2,14 +2,13 @@
 
 import asyncio
 import json
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
 from copy import replace
 from dataclasses import dataclass, field
 from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-import pytest_asyncio
 
 from actors.hosting.directory import Directory
 from ingestion.pipeline import DONE, JobOutcome
@@ -29,21 +28,14 @@ from serving.workers.scheduler import Scheduler
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
+from tests.fakes.model_endpoint import ModelEndpoint
 from tests.fakes.twin_handle import make_handle
 from tests.integration.imports import build_file, events, load_statements, receive
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 FOODS = ("celery", "sesame", "mustard")
 NOTES = [f"A trace of {food} sends me to hospital." for food in FOODS]
 CLAIMS = [claim("allergy", f"of {food}", food) for food in FOODS]
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("llm-jobs"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def find_allergies(prompt: str) -> dict[str, Any]:
@@ -75,9 +67,17 @@ class JobRig:
         return not any(outcome.again for outcome in outcomes)
 
 
+@pytest.fixture(scope="module")
+def unused_endpoint() -> Iterator[ModelEndpoint]:
+    with ModelEndpoint([]) as endpoint:
+        yield endpoint
+
+
 @pytest.fixture
-async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[JobRig]:
-    settings = LlmConnection(base_url="http://127.0.0.1:9/v1", name="scripted").apply(harness.adapters.settings)
+async def rig(
+    harness: TwinHarness, unused_endpoint: ModelEndpoint, monkeypatch: pytest.MonkeyPatch
+) -> AsyncIterator[JobRig]:
+    settings = LlmConnection(base_url=unused_endpoint.base_url, name="scripted").apply(harness.adapters.settings)
     rig = JobRig(harness, replace(harness.adapters, settings=settings))
     monkeypatch.setattr(ProviderModel, "complete", rig.complete)
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))

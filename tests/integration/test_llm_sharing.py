@@ -61,6 +61,7 @@ async def test_calls_need_no_redis(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("is_erased", [False, True])
+@pytest.mark.core
 async def test_a_response_is_not_cached_after_an_erasure(postgres: Postgres, is_erased: bool) -> None:
     await Registry(postgres).put_person(Person(uid="ana", name="Ana", timezone="UTC"), "t1")
     request = f"erased: {is_erased}"

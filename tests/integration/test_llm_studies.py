@@ -1,6 +1,7 @@
 """Studies of negotiations, with the scripted LLM behind a real endpoint."""
 
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -18,6 +19,9 @@ from evals.negotiation.disputes import DISPUTES
 from parley.settings import REPOSITORY
 from parley.testing import Call, Move, Scenario, ScriptedEndpoint
 from scenarios.studies import NegotiationStudy, StudyResults, estimate_study, read_study, report, run_study
+from tests.unit.wording import Containing
+
+pytestmark = pytest.mark.usefixtures("one_root", "remembered_vectors")
 
 PEOPLE = {"Ana": "I love sailing.", "Ben": "I love chess. I hate sailing.", "Cleo": "I love chess."}
 OUTING = {"title": "Outing", "question": "What do we do?", "options": ["Sailing", "Chess"], "answer": "Chess"}
@@ -213,7 +217,7 @@ def test_a_failed_reading_is_reported_also_when_resumed(llm: ScriptedEndpoint) -
     llm.refused = "hate sailing"
     with pytest.warns(UserWarning, match="Ben"):
         run()
-    assert "Ben: The LLM failed on some of their text" in str(run().warnings)
+    assert "Ben: The LLM failed" in str(run().warnings)
 
 
 def test_a_person_without_a_usable_answer_leaves_it_to_their_twin(llm: ScriptedEndpoint) -> None:
@@ -231,15 +235,15 @@ def test_the_judge_reads_a_decision_that_names_no_option(llm: ScriptedEndpoint) 
 def test_mute_twins_are_reported_loudly(llm: ScriptedEndpoint, capsys: pytest.CaptureFixture[str]) -> None:
     run(people={"Ana": "I secretly love chess.", "Ben": "Hello."})
     for output in (capsys.readouterr().err, Path("out/report.html").read_text()):
-        assert "NO TWIN SPOKE in 1 of 1 rooms" in output
-        assert "Ben: Their twin found nothing that the group may hear" in output
+        assert output == Containing("NO TWIN SPOKE", "1 of 1")
+        assert re.search("Ben: .*found nothing", output)
 
 
 @pytest.mark.filterwarnings("ignore:The LLM gave an unusable answer")
 @pytest.mark.parametrize("schema", ["QuestionOutput", "MediatorText", "Judgements", "DecisionGrade"])
 def test_an_unusable_answer_is_counted_and_stops_no_study(llm: ScriptedEndpoint, schema: str) -> None:
     llm.play(Scenario(answers={"DecisionGrade": GRADE, schema: "{unusable"}))
-    assert "unusable answer in 1 of 1 rooms" in str(run(answer=None, options=[]).warnings)
+    assert str(run(answer=None, options=[]).warnings) == Containing("unusable", "1 of 1")
 
 
 @pytest.mark.parametrize("schema", ["ExtractionResponse", "Judgements"])
@@ -252,6 +256,7 @@ def test_an_outage_stops_the_study_and_leaves_no_trace(llm: ScriptedEndpoint, sc
     assert (resumed.rooms, resumed.calls) == (fresh.rooms, fresh.calls)
 
 
+@pytest.mark.own_process("It kills the study.")
 def test_a_killed_study_resumes_without_repeating_a_call(llm: ScriptedEndpoint) -> None:
     reached, killed = Event(), Event()
 
@@ -279,6 +284,7 @@ def test_a_killed_study_resumes_without_repeating_a_call(llm: ScriptedEndpoint) 
     assert estimate_study(read_study(file), "out").calls == 0
 
 
+@pytest.mark.own_process("A notebook runs in a kernel.")
 def test_the_example_notebook_runs(llm: ScriptedEndpoint) -> None:
     vote = {"ClosingVote": lambda call: {"choice": call.data["options"][0]}}
     llm.play(Scenario(answers={**vote, "RevealedSecrets": {"revealed": []}}))

@@ -46,6 +46,7 @@ def test_missing_extra_gives_its_install_command(name: str, extra: str, monkeypa
 
 
 @pytest.mark.lacking("" if shutil.which("espeak-ng") else "Install espeak-ng.")
+@pytest.mark.own_process("espeak-ng speaks the voice note.")
 def test_voice_note_is_transcribed() -> None:
     speech = subprocess.check_output(["espeak-ng", "-v", "en-us", "-s", "140", "--stdout", "I love the mountains."])
     document = parse("a.wav", speech, speech_model="openai/whisper-tiny")

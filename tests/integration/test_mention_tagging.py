@@ -1,11 +1,10 @@
 """Entity tagging runs after imports and covers each text exactly once."""
 
 import re
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 import pytest
-import pytest_asyncio
 
 from ingestion.events.mentions import TEXTS_PER_JOB, MentionTagger
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, EntityProgress
@@ -16,15 +15,7 @@ from parley.events.imports import EntitiesFound
 from parley.identity import new_transaction, twin_address
 from parley.journal import StoredEvent, select
 from tests.e2e.exports import make_calendar, make_event, make_whatsapp_export
-from tests.integration.twin_fixtures import TwinHarness, open_harness
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("names"), fresh_database, falkordb_socket) as harness:
-        yield harness
+from tests.integration.twin_fixtures import TwinHarness
 
 
 @dataclass(frozen=True)

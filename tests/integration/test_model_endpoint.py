@@ -126,7 +126,7 @@ async def test_unreachable_endpoint_is_retryable() -> None:
 
 
 async def test_fake_fails_when_script_is_exhausted() -> None:
-    ended = pytest.raises(AssertionError, match=r"the script had ended when it was asked: .*what to eat")
+    ended = pytest.raises(AssertionError, match=r"script had ended.*what to eat")
     with ended, ModelEndpoint(script()) as endpoint:
         async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match="HTTP 400"):

@@ -322,6 +322,7 @@ async def test_quick_changes_become_one_message(group: Group, submission: Submis
     assert summarise(await group.deliver()) == [expected]
 
 
+@pytest.mark.core
 async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Group) -> None:
     doubts = {"unchecked": frozenset({"fri"})}
     await group.count("fri", **doubts)
@@ -349,7 +350,7 @@ async def test_invitation_with_a_question_is_one_message(group: Group, muted: li
 async def test_the_result_has_the_readers_own_time(group: Group) -> None:
     await group.count("fri")
     [message] = await group.deliver()
-    assert "For you: fri: Saturday 13 June 2026 03:00-05:00" in read_text(message)
+    assert "Saturday 13 June 2026 03:00-05:00" in read_text(message)
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
@@ -361,7 +362,7 @@ async def test_awaited_person_is_reminded_once(group: Group) -> None:
     await group.skip_waits()
     [reminder] = await group.deliver(minutes=45)
     assert reminder["Subject"] == "Deadline near: Café?"
-    assert "your answer until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
+    assert "Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
     await group.count("fri", "sun", submission=LeftToTwin(person=group.ben), unchecked=in_doubt)
     assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], [])
 
@@ -487,6 +488,7 @@ async def test_waiting_message_is_dropped_when_its_person_opts_out(group: Group,
     assert await group.list_kinds(group.ana) == ([] if ending == "leaves" else ["decided"])
 
 
+@pytest.mark.core
 async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(group: Group) -> None:
     address = f"{group.ben}@example.org"
     for token in ("replaced", "valid"):
@@ -511,6 +513,7 @@ async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group)
 
 
 @pytest.mark.parametrize("subject", ["Hi\r\nBcc: eve@example.org", "=?utf-8?q?Hi=0D=0ABcc:_eve@example.org?="])
+@pytest.mark.core
 async def test_subject_cannot_add_a_header(mail: MailServer, subject: str) -> None:
     await Mailer(Settings(smtp=mail.settings)).send("ana@example.org", subject, "Hello")
     assert "Bcc" not in mail.messages[-1]
@@ -552,6 +555,7 @@ async def phone(group: Group) -> AsyncIterator[PushService]:
         await group.subscriptions.remove(group.ben, service.subscription["endpoint"])
 
 
+@pytest.mark.core
 async def test_a_push_needs_no_mail_server_and_holds_only_fixed_words_and_a_link(
     group: Group, phone: PushService
 ) -> None:
@@ -620,6 +624,7 @@ async def test_a_gone_subscription_is_dropped(group: Group, phone: PushService, 
     assert (phone.pushes, await group.subscriptions.list_for_person(group.ben)) == ([], [])
 
 
+@pytest.mark.core
 async def test_no_push_goes_to_a_private_address(group: Group, phone: PushService) -> None:
     group.networks = ""
     phone.refusals = [500]

@@ -13,6 +13,8 @@ from parley.events.base import Erased
 from parley.journal import NewEvent
 from tests.fakes.events import make_chunk
 
+pytestmark = pytest.mark.core
+
 _numbers = count()
 
 

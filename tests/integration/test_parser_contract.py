@@ -66,6 +66,7 @@ SAMPLE_NAMES = {
 SANDBOXED = ("captions", "contacts", "icalendar", "office", "pdf")
 
 
+@pytest.mark.usefixtures("inline_sandbox")
 class TestOwnParsers(ParserContract):
     @pytest.fixture(params=SAMPLE_NAMES)
     def plugin_name(self, request: pytest.FixtureRequest) -> str:
@@ -77,7 +78,7 @@ class TestOwnParsers(ParserContract):
 
     @pytest.fixture
     def damaged_copies(self, plugin_name: str) -> int:
-        """Leave the garbling to test_hostile_files.py where each file starts a process."""
+        """Leave the garbling to test_hostile_files.py where a file may need the sandbox's limits."""
         return 0 if plugin_name in SANDBOXED else 150
 
 

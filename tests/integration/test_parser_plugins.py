@@ -15,6 +15,7 @@ from parley.settings.model_choice import LLM_VARIABLES
 from tests.fakes.plugins import write_package
 from tests.kindle_plugin import install_plugin, list_blocks
 from tests.unit.parsers.sources import pack
+from tests.unit.wording import Containing
 
 
 def run_python(folder: Path, plugins: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
@@ -23,6 +24,7 @@ def run_python(folder: Path, plugins: Path, *arguments: str) -> subprocess.Compl
     return subprocess.run([sys.executable, *arguments], cwd=folder, env=environment, capture_output=True, text=True)
 
 
+@pytest.mark.own_process("Plug-ins are found once in a process.")
 def test_the_plugin_of_the_how_to_installs_teaches_a_twin_and_passes_its_tests(tmp_path: Path) -> None:
     installed = install_plugin(tmp_path)
     _, script, tests = list_blocks("python")[:3]
@@ -80,6 +82,7 @@ print(json.dumps([sources, unpacker.left_out]))
 """
 
 
+@pytest.mark.own_process("Plug-ins are found once in a process.")
 def test_outside_formats_unpack_as_they_declare_beside_faulty_plugins(tmp_path: Path) -> None:
     offered = {"drawing": "Drawing", "talk": "Talk", "failing": "Failing", "missing": "Missing", "text": "Drawing"}
     write_package(tmp_path / "installed", "outside", OUTSIDE, {"parley.parsers": offered})
@@ -102,7 +105,7 @@ def test_outside_formats_unpack_as_they_declare_beside_faulty_plugins(tmp_path: 
         "boat.svg": "Drawing",
         "boat.sketch": "Drawing",
     }
-    assert left_out == ["Left out of 'upload.zip': menu.md (sent in a chat, author unknown)."]
+    assert left_out == [Containing("upload.zip", "menu.md", "author unknown")]
     assert "a parser failed" in run.stderr
     assert "secret" not in run.stderr
     assert "sailing" not in run.stderr

@@ -11,6 +11,8 @@ from memory.redis_streams import RedisStreams
 from serving.auth.rate_limits import RateLimiter, RateLimitError
 from tests.raw_files import search_files
 
+pytestmark = pytest.mark.core
+
 SCALE = 1 / 32  # two rooms an hour, and one stream
 
 
@@ -29,6 +31,7 @@ async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> 
                 await other.hold_stream("ana").__aenter__()
 
 
+@pytest.mark.own_process("It searches the files of a Redis that no other test writes to.")
 async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp_path: Path) -> None:
     one = RateLimiter(SCALE, shared)
     other = RateLimiter(SCALE, shared)
@@ -42,15 +45,17 @@ async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp
     assert not search_files(tmp_path, "quota:")
 
 
-async def test_stream_slot_of_a_dead_replica_expires(shared: Quotas, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_stream_slot_of_a_dead_replica_expires(falkordb_socket: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    shared = Quotas(redis := RedisStreams(falkordb_socket))
     assert [await shared.acquire_slot("cleo", holder, 1) for holder in ("dead", "next", "dead")] == [True, False, True]
     monkeypatch.setattr("memory.quotas.SLOT_TTL_S", 0)
     assert await shared.acquire_slot("cleo", "next", 1)
+    await redis.close()
 
 
-async def test_local_limits_apply_per_caller_and_refill() -> None:
+async def test_local_limits_apply_per_caller_and_refill(tmp_path: Path) -> None:
     now = [0.0]
-    limiter = RateLimiter(SCALE, Quotas(RedisStreams("/no/redis.sock")), lambda: now[0])
+    limiter = RateLimiter(SCALE, Quotas(RedisStreams(str(tmp_path / "no.sock"))), lambda: now[0])
     for caller in ("ana", "ana", "ben"):
         await limiter.spend(caller, "rooms")
     with pytest.raises(RateLimitError) as raised:

@@ -1,13 +1,12 @@
 """Rebuilding the projections from the journal changes nothing observable."""
 
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import Iterable
 from datetime import UTC, datetime
 from typing import Any
 from unittest.mock import Mock
 
 import psycopg
 import pytest
-import pytest_asyncio
 
 from graph.ontology import twin as twin_node
 from memory.retrieval.vector_collection import require_model
@@ -19,7 +18,9 @@ from parley.system.processes import ServerFailed
 from serving.maintenance.rebuild import drop_projections
 from serving.workers.periodic import reconcile
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+
+pytestmark = pytest.mark.core
 
 PEOPLE = ("rita", "saul")
 MOMENTS = tuple(datetime(2025 + (month > 12), (month - 1) % 12 + 1, 15, tzinfo=UTC) for month in (4, 8, 13, 17, 18))
@@ -33,13 +34,10 @@ FILES = {
 }
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("rebuild"), fresh_database, falkordb_socket) as harness:
-        await populate(harness)
-        yield harness
+@pytest.fixture(scope="module")
+async def harness(harness: TwinHarness) -> TwinHarness:
+    await populate(harness)
+    return harness
 
 
 async def populate(harness: TwinHarness) -> None:

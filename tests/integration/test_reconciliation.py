@@ -3,9 +3,12 @@
 from pathlib import Path
 
 import psycopg
+import pytest
 import redis
 
 from tests.integration.twin_fixtures import open_harness
+
+pytestmark = pytest.mark.core
 
 FOREIGN_MEMORY = "INSERT INTO memory SELECT gen_random_uuid(), vector, payload - 'journal_id' FROM memory LIMIT 1"
 DAMAGE = (

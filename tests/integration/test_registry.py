@@ -10,6 +10,8 @@ from memory.postgres import Postgres
 from parley.errors import RequestError
 from parley.people import Person, Project
 
+pytestmark = pytest.mark.core
+
 MIRA = Person(uid="mira", name="Mira Sol", aliases=("Mimi",), timezone="Europe/Lisbon")
 OTIS = Person(uid="otis", name="Otis", timezone="America/New_York")
 

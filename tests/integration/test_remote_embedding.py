@@ -11,6 +11,8 @@ from parley.errors import RetrievalError
 from parley.settings import Settings
 from tests.fakes.model_endpoint import ModelEndpoint, embedding
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 
 async def test_order_is_kept_across_batches() -> None:
     texts = [f"memory number {n}" for n in range(BATCH_SIZE + 5)]
@@ -95,6 +97,7 @@ async def test_settings_choose_the_embedder() -> None:
     await chosen.close()
 
 
+@pytest.mark.core
 async def test_the_endpoint_gets_no_secret() -> None:
     with ModelEndpoint([], dimension=16) as endpoint:
         embedder = OpenAIEmbedder(endpoint.base_url, "key", "some-model", 16)

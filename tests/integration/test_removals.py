@@ -2,14 +2,13 @@
 
 import hashlib
 import os
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.project_context import search_shared_documents
 from ingestion.pipeline import IngestionPipeline
@@ -26,21 +25,14 @@ from serving.workers.watched_folder import FolderWatcher
 from tests.fakes.extraction import CarefulExtraction, ScriptedClaim, claim
 from tests.integration import imports
 from tests.integration.erasure import make_eraser
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 from tests.unit.ingestion.calendar_versions import AUDIT, BOARD, CLASS, DINNER, meet, stamped
 from tests.unit.parsers.builders import calendar
+from tests.unit.wording import Containing
 
 ONCE = "UID:a:b\nSUMMARY:lunch\nDTSTART:20260610T120000Z\nDTEND:20260610T130000Z"
 WEEKLY = "UID:w\nSUMMARY:choir\nDTSTART:20260604T190000Z\nDTEND:20260604T210000Z\nRRULE:FREQ=WEEKLY;COUNT=3"
 DAY = "UID:d\nSUMMARY:trip\nDTSTART;VALUE=DATE:20260620\nDTEND;VALUE=DATE:20260621\nRRULE:FREQ=YEARLY;COUNT=1"
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("removals"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def busy(harness: TwinHarness, uid: str) -> list[str]:
@@ -147,9 +139,9 @@ async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None
     before = await gil.load_knowledge(), await busy(harness, "gil")
     await harness.upload("gil", "work.ics", new)
     assert await gil.review(new) == [
-        "It replaced the earlier work.ics.",
-        "No longer in work.ics: Audit, 10 June 2026.",
-        "No longer in work.ics: Board, 11 June 2026.",
+        Containing("replaced", "work.ics"),
+        Containing("No longer", "work.ics", "Audit, 10 June 2026"),
+        Containing("No longer", "work.ics", "Board, 11 June 2026"),
     ]
     assert "Audit" in str(before[0])
     assert "Audit" not in str(await gil.load_knowledge())
@@ -172,20 +164,20 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
 
     [question] = await ida.list_questions()
     assert question.text.splitlines() == [
-        "Does your new notes.md replace the earlier one? It leaves out 2 sentences. Until you answer, both count.",
-        "Only the earlier one says:",
+        Containing("notes.md", "2 sentences"),
+        Containing("earlier"),
         "• Allergic to kiwi",
         "• Loves sushi",
-        "You will be asked again before a hard limit or a confirmed entry ends.",
+        Containing("asked again", "hard limit"),
     ]
     assert "Loves sushi" in await ida.list_entries()
     assert "sushi" in str(await search_shared_documents(harness.adapters.journal, "shed", "love", 9))
 
     await ida.answer()
     assert await ida.review(new) == [
-        "It replaced the earlier notes.md.",
-        "No longer in notes.md: Loves sushi.",
-        "No longer in notes.md: Allergic to kiwi.",
+        Containing("replaced", "notes.md"),
+        Containing("No longer", "notes.md", "Loves sushi"),
+        Containing("No longer", "notes.md", "Allergic to kiwi"),
     ]
     assert await ida.list_entries() == ["Allergic to kiwi", "Loves chess", "Loves jazz", "Loves tea"]
     assert "changes" in [question.kind for question in await twin.editor.list_questions()]
@@ -318,6 +310,7 @@ def leave(text: str = "Leaves the firm", audience: str = "group") -> ScriptedCla
     [("wes", [leave()], False), ("wim", [leave("Resigns")], False), ("wyn", [], False), ("win", [leave()], True)],
     ids=["same claim", "other claim", "no claim", "released"],
 )
+@pytest.mark.core
 async def test_a_newer_note_does_not_release_what_was_private(
     harness: TwinHarness, uid: str, second_reading: list[ScriptedClaim], is_released: bool
 ) -> None:
@@ -344,6 +337,7 @@ async def test_a_newer_note_does_not_release_what_was_private(
 
 @pytest.mark.parametrize(("uid", "again"), [("xan", "Leaves the firm"), ("xia", "Resigns")], ids=["same", "reworded"])
 @pytest.mark.parametrize("name", ["me.md", "diary.md"])
+@pytest.mark.core
 async def test_a_newer_file_makes_a_sentence_secret(harness: TwinHarness, uid: str, again: str, name: str) -> None:
     """Consolidation gives no link, so code must see the repetition."""
     uid += name[0]

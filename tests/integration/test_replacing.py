@@ -1,8 +1,7 @@
 """Only those who may erase something may replace it, and changes that cross take turns."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable
-from pathlib import Path
+from collections.abc import Awaitable
 from typing import Any
 from unittest.mock import AsyncMock, Mock
 from uuid import uuid4
@@ -38,7 +37,9 @@ from serving.workers.hosts import Hosts
 from tests.fakes.events import AT
 from tests.fakes.twin_handle import make_handle
 from tests.integration.callers import act_as
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+
+pytestmark = pytest.mark.core
 
 PEOPLE = ("owner", "ana", "ben")
 PLANNERS = ("bot", "rival")
@@ -93,21 +94,18 @@ def budget(amount: int) -> dict[str, Any]:
 
 
 @pytest.fixture
-async def club(
-    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
-) -> AsyncIterator[Club]:
+async def club(harness: TwinHarness, fresh_database: str, monkeypatch: pytest.MonkeyPatch) -> Club:
     async def erase_from_journal(target: ErasureTarget) -> None:
         await harness.adapters.postgres.run(lambda link: JournalErasure(JournalRewrite(link), Mock(), AT).erase(target))
 
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        club = Club(harness, fresh_database)
-        await harness.project(club.id, *[await harness.person(uid) for uid in PEOPLE])
-        for planner in PLANNERS:
-            await change_project(*club.act("owner"), club.id, ProjectChangeIn(planners={planner: True}))
-        monkeypatch.setattr(Hosts, "erase", AsyncMock(side_effect=erase_from_journal))
-        monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
-        monkeypatch.setattr(club.services.limiter, "spend", AsyncMock())
-        yield club
+    club = Club(harness, fresh_database)
+    await harness.project(club.id, *[await harness.person(uid) for uid in PEOPLE])
+    for planner in PLANNERS:
+        await change_project(*club.act("owner"), club.id, ProjectChangeIn(planners={planner: True}))
+    monkeypatch.setattr(Hosts, "erase", AsyncMock(side_effect=erase_from_journal))
+    monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
+    monkeypatch.setattr(club.services.limiter, "spend", AsyncMock())
+    return club
 
 
 @pytest.mark.parametrize("author", ["owner", "ana", "bot"])

@@ -20,7 +20,7 @@ from parley.testing.waiting import PATIENCE_S
 from serving.stores.room_views import SharedRoomViews
 from tests.fakes.room_people import make_config, make_list
 
-pytestmark = pytest.mark.asyncio(loop_scope="session")
+pytestmark = [pytest.mark.asyncio(loop_scope="session"), pytest.mark.core]
 
 DEBATE = Cause(priority=Priority.ROOM)
 REQUEST = Cause(priority=Priority.INTERACTIVE)

@@ -1,11 +1,9 @@
 """Reading offline imports again, on real stores. All LLM answers here are scripted."""
 
 import re
-from collections.abc import AsyncIterator
 from typing import Any
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.project_context import search_shared_documents
 from ingestion.pipeline import IngestionPipeline
@@ -22,19 +20,11 @@ from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.integration.imports import drain, receive
 from tests.integration.rereading import JAZZ, SUSHI, Owner
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 OPERA = "Für die Oper würde ich meilenweit laufen."
 FINDS_OPERA = claim("like", OPERA, "opera")
 both_forms = pytest.mark.parametrize("form", ["note", "export"])
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("rereading"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 @pytest.fixture
@@ -129,6 +119,7 @@ async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
     assert "\n\n".join(texts) == "\n\n".join(lines)
 
 
+@pytest.mark.core
 async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner: Owner) -> None:
     project = await owner.harness.project("choir", owner.uid)
     await owner.import_offline("note", JAZZ, OPERA, project=project)
@@ -137,6 +128,7 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     assert [statement.quote for statement in found] == [JAZZ]
 
 
+@pytest.mark.core
 async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Owner) -> None:
     project = await owner.harness.project("band", owner.uid)
     adapters = owner.harness.adapters
@@ -156,6 +148,7 @@ async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Ow
     assert [withdrawal.event.allowed for withdrawal in withdrawals] == [{secret: Reach.NOBODY}]
 
 
+@pytest.mark.core
 async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:
     harness = owner.harness
     adapters = owner.harness.adapters

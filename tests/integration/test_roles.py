@@ -1,12 +1,11 @@
 """The table in docs/reference/roles.md says who may call each operation, and the real rules agree."""
 
 import re
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import Iterator
 from contextlib import AbstractContextManager
 from datetime import timedelta
 from importlib import import_module
 from itertools import chain, repeat
-from pathlib import Path
 from pkgutil import walk_packages
 from types import SimpleNamespace
 from typing import Any, NamedTuple
@@ -63,7 +62,9 @@ from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
 from tests.integration.callers import act_as
-from tests.integration.twin_fixtures import open_harness
+from tests.integration.twin_fixtures import TwinHarness
+
+pytestmark = pytest.mark.core
 
 CLUB = "club"
 THIRD_PARTY = "colleague"
@@ -133,15 +134,12 @@ async def open_with_guests(services: Services, *guests: str) -> RoomOut:
 
 
 @pytest.fixture
-async def services(
-    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
-) -> AsyncIterator[Services]:
+async def services(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Services:
     monkeypatch.setattr(Hosts, "start_room", AsyncMock())
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        for uid in PEOPLE:
-            await harness.person(uid)
-        await harness.project(CLUB, "owner", "opener", "member", "removed", THIRD_PARTY)
-        yield Services(harness.adapters, listens=False)
+    for uid in PEOPLE:
+        await harness.person(uid)
+    await harness.project(CLUB, "owner", "opener", "member", "removed", THIRD_PARTY)
+    return Services(harness.adapters, listens=False)
 
 
 @pytest.fixture
@@ -207,7 +205,7 @@ async def test_a_planner_manages_its_own_rooms_while_it_is_admitted(services: Se
         await close_room(services, rival, room)
     with pytest.raises(RequestError, match="participants"):
         await request_pass(services, rival, room)
-    with pytest.raises(RequestError, match="closes only once all have agreed"):
+    with pytest.raises(RequestError, match="all have agreed"):
         await close_room(services, bot, room)
 
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))

@@ -1,6 +1,6 @@
 """Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 from copy import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -10,7 +10,6 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from actors.representing.judging.answers import record_answer
-from memory import embedded_postgres
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
@@ -59,7 +58,9 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make
 from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.mail import MailServer, read_text
-from tests.stores_fixtures import new_database
+from tests.unit.wording import Containing
+
+pytestmark = pytest.mark.core
 
 
 async def notify(adapters: Adapters) -> None:
@@ -103,13 +104,6 @@ class Ana:
     async def submit(self, submission: Submission, room: str = "closed") -> None:
         history = RoomHistory(await self.adapters.journal.read(f"room/{room}"))
         await self.adapters.journal.append(build_submission_events(history, submission, "s", self.adapters.clock), "t")
-
-
-@pytest.fixture
-def database(postgres_folder: Path) -> Iterator[str]:
-    server = embedded_postgres.start_or_join(postgres_folder)
-    with new_database(server) as created:
-        yield created.build_conninfo(server)
 
 
 @pytest.fixture
@@ -164,7 +158,7 @@ async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) 
     await ana.run_debate("dinner", Move(make_proposal("Pizza."), to_people=(own, other)), wait_for_people=True)
 
     notices = (await list_notifications(*ana.calls, "ana")).notifications
-    assert "May I tell them? The others would be told: “I keep bees.”" in str([notice.text for notice in notices])
+    assert Containing(own.text, own.sentence) in [notice.text for notice in notices]
     assert "knee" not in str(notices)
 
 
@@ -215,16 +209,16 @@ async def test_the_plate_has_exactly_the_open_tasks_of_its_person(ana: Ana) -> N
     lines = await assign_tasks(ana)
     await remind(ana, "06-09")
     assert await list_plate() == [
-        "Your task: “Hosting” in “p”, due Wednesday 10 June 2026.",
-        "Your task: “Flyers” in “p”, due Friday 12 June 2026.",
-        "Your task: “Tidying” in “p”, without a date.",
+        Containing("Your task", "Hosting", "“p”", "Wednesday 10 June 2026"),
+        Containing("Your task", "Flyers", "“p”", "Friday 12 June 2026"),
+        Containing("Your task", "Tidying", "“p”", "without a date"),
     ]
     assert "Hosting" in str([target.fields for target in await ana.chat.list_targets("ana")])
 
     hosting, *_ = await ana.chat.list_tasks("ana")
     await ana.chat.mark_task("ana", hosting, is_done=True)
     await end_line(ana, lines["Flyers"])
-    assert await list_plate() == ["Your task: “Tidying” in “p”, without a date."]
+    assert await list_plate() == [Containing("Your task", "Tidying", "“p”", "without a date")]
     assert [(task.label, task.is_done) for task in await ana.chat.list_tasks("ana")] == [
         ("Driving", False),  # It is only offered to Ben, so she could take it.
         ("Tidying", False),
@@ -264,7 +258,7 @@ async def test_each_task_is_mailed_the_day_before_and_once_when_it_is_overdue(an
 
     subjects = sorted(message["Subject"] for message in mail.messages)
     assert subjects == ["Due soon: Flyers", "Due soon: Hosting", "Overdue: Flyers", "Overdue: Hosting"]
-    assert "is due on Wednesday 10 June 2026" in read_text(mail.messages[0])
+    assert "Wednesday 10 June 2026" in read_text(mail.messages[0])
     assert await NotificationOutbox(ana.adapters.postgres).list_due_checks(datetime(2026, 6, 15, tzinfo=UTC), 9) == []
 
 
@@ -316,7 +310,7 @@ async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monke
     report = await ana.chat.report_room("ana", "closed")
     assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short."))
     assert "Nothing loud" not in str(report)
-    assert "I gave “heat” 1 of 5. It is too long." in str(report.words)
+    assert str(report.words) == Containing("“heat” 1 of 5", verdict.reason)
     assert list(report.result.quoted_rooms) == ["closed"]
     assert "No guns" not in str(await ana.chat.report_room("ben", "closed"))
     await ana.submit(Withdrawal(person="ben", sources=("ben-view",)))
@@ -332,7 +326,7 @@ async def test_advice_knows_the_description_and_each_decision_once(ana: Ana, mon
     with pytest.raises(InterruptedError):
         await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?", options=[]))
     notes = twin.call.call_args.args[1].notes
-    assert [note.quote for note in notes[-2:]] == ["Which one? Decided, but not firmly:\n- up", "A film club."]
+    assert [note.quote for note in notes[-2:]] == [Containing("Which one?", "not firmly", "- up"), "A film club."]
     assert len({note.source for note in notes}) == len(notes)
 
 

@@ -13,6 +13,8 @@ from parley.rooms.results import Result
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
+pytestmark = pytest.mark.own_process("It kills the room's process.")
+
 KILL_POINTS = [
     "opened",
     "position of ana",

@@ -19,6 +19,8 @@ from serving.stores.room_index import load_listed_rooms
 from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
+pytestmark = pytest.mark.core
+
 FILMS = {"lists": [make_list("film", "up", "heat")]}
 _ROW = """
 SELECT status, stage,

@@ -19,6 +19,8 @@ from serving.stores.room_index import ListedRoom, load_listed_rooms
 from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
+pytestmark = pytest.mark.core
+
 
 def describe(room: ListedRoom) -> list[object]:
     standing = room.summary.model_dump(include=set(ShortSummary.model_fields))

@@ -44,7 +44,8 @@ _numbers = count()
 
 @pytest.fixture
 async def adapters(postgres: Postgres, clock: FixedClock, tmp_path: Path) -> Adapters:
-    stores = {"postgres_url": await get_conninfo(postgres), "redis_url": "redis://127.0.0.1:1"}
+    no_redis = str(tmp_path / "no.sock")
+    stores = {"postgres_url": await get_conninfo(postgres), "redis_url": no_redis}
     ingestion = {"watch": str(tmp_path / "watched")}
     settings = load_settings(state=tmp_path, stores=stores, ingestion=ingestion)
     originals = OriginalStore(FolderStore(tmp_path / "originals"))
@@ -61,7 +62,7 @@ async def adapters(postgres: Postgres, clock: FixedClock, tmp_path: Path) -> Ada
         names=EntityProgress(postgres),
         ledger=ModelLedger(postgres, clock, settings.model),
         outbox=Outbox(postgres),
-        streams=RedisStreams("redis://127.0.0.1:1"),
+        streams=RedisStreams(no_redis),
     )
 
 

@@ -9,6 +9,8 @@ import pytest
 from parley.testing import Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.usefixtures("one_root", "remembered_vectors")
+
 
 def run(folder: Path, *command: str) -> dict[str, Any]:
     assert run_evals([*command, f"--out={folder}/result.json"]) == 0
@@ -30,6 +32,7 @@ def test_each_of_four_twins_makes_five_calls_to_the_first_proposal(
     assert figures["calls"] == 4 * 5 + 2
 
 
+@pytest.mark.own_process("The benchmark starts a server, to measure its CPU time.")
 def test_the_cost_of_a_debate_is_counted_by_pass_and_by_job(tmp_path: Path) -> None:
     figures = run(tmp_path, "debate-cost", "--entries=10", "--limit=1")["figures"]
     assert (figures["Position"]["calls"], figures["Judgements"]["calls"]) == (4, 4 * 4)

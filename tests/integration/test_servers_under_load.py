@@ -74,6 +74,8 @@ def read_process(pid_file: Path) -> ProcessId:
     return process
 
 
+@pytest.mark.own_process("It kills Postgres.")
+@pytest.mark.core
 async def test_repeated_postgres_kills_lose_and_double_nothing(
     isolated_postgres: Path,
 ) -> None:
@@ -106,6 +108,7 @@ async def test_repeated_postgres_kills_lose_and_double_nothing(
         assert (await Outbox(postgres).measure_lag()).rows == 120
 
 
+@pytest.mark.own_process("It kills a Ray worker that has started both stores.")
 def test_stores_outlive_the_ray_worker_that_started_them(folders: tuple[Path, Path]) -> None:
     result = subprocess.run(
         [sys.executable, "-c", START_FROM_RAY_WORKER, *map(str, folders)],

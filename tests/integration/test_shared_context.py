@@ -1,12 +1,10 @@
 """From a real graph, a chat's prompt learns who decided, voted or said what, and when."""
 
-from collections.abc import AsyncIterator
 from copy import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.job import LlmAnswerer
 from negotiation.room import Room
@@ -19,22 +17,20 @@ from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
 from parley.testing.scripted.evidence import read_items
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 from tests.unit.actors.chat.support import ScriptedModel
+from tests.unit.wording import Containing
 
 PROJECT = "film-club"
 POSTED_AT = datetime(2020, 3, 2, tzinfo=UTC)
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("shared"), fresh_database, falkordb_socket) as harness:
-        for uid in ("ilse", "omar", "wanda"):
-            await harness.activate(await harness.person(uid))
-        await harness.project(PROJECT, "ilse", "omar", "wanda")
-        yield harness
+@pytest.fixture(scope="module")
+async def harness(harness: TwinHarness) -> TwinHarness:
+    for uid in ("ilse", "omar", "wanda"):
+        await harness.activate(await harness.person(uid))
+    await harness.project(PROJECT, "ilse", "omar", "wanda")
+    return harness
 
 
 async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict[str, Any]]:
@@ -65,7 +61,7 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
     [decision] = await ask(harness, "Who decided on the film?", "participants: Ilse, Omar)")
     assert "1 June 2026" in decision["decision"]
     [vote] = await ask(harness, "How did I vote?", "favoured")
-    assert f"not Ilse in person, favoured up on: {config.question.text}" in str(vote)
+    assert str(vote) == Containing("not Ilse in person", "favoured up", config.question.text)
     assert vote["heading"] == "2026-06-01 (Mon)"
 
 

@@ -5,7 +5,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from parley.settings import REPOSITORY
+
+pytestmark = pytest.mark.own_process("It checks what a fresh interpreter imports, and what another pytest prints.")
 
 RUN_EXAMPLES = """
 import doctest, sys

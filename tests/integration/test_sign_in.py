@@ -25,6 +25,8 @@ from serving.http.oauth import build_resource_parameter
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.openapi import list_operations
 
+pytestmark = [pytest.mark.usefixtures("one_root"), pytest.mark.core]
+
 KEYS = {name: rsa.generate_private_key(65537, 2048) for name in ("old", "new")}
 DISCOVERY = "/.well-known/openid-configuration"
 APP = "https://app.example"

@@ -1,9 +1,5 @@
 """Answers about which speaker the person is, against real stores."""
 
-from collections.abc import AsyncIterator
-from copy import replace
-from unittest.mock import AsyncMock
-
 import pytest
 
 from ingestion.extraction.prompts import CLAIMED_TEXT_CONTEXT
@@ -16,34 +12,12 @@ from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import select_events
-from parley.settings import ErasureSettings
-from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget
 from serving.workers.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.erasure import make_eraser
 from tests.integration.imports import drain, load_statements, receive
-from tests.integration.twin_fixtures import TwinHarness, open_harness
-
-
-@pytest.fixture(scope="module")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("speakers"), fresh_database, falkordb_socket) as harness:
-        yield harness
-
-
-def make_eraser(harness: TwinHarness) -> Eraser:
-    settings = harness.adapters.settings.model_copy(update={"erasure": ErasureSettings(rewrite_after_s=3600)})
-    return Eraser(
-        replace(harness.adapters, settings=settings),
-        harness.memory_store,
-        harness.graph,
-        harness.projector(),
-        AsyncMock(),
-        AsyncMock(),
-    )
-
+from tests.integration.twin_fixtures import TwinHarness
 
 CHAT = "12/05/2026, 18:03 - Storm: I love tea.\n14/05/2026, 09:00 - Ben: I love golf.\n"
 LONGER_CHAT = CHAT + "15/05/2026, 09:00 - Storm: I love jazz.\n"
@@ -56,7 +30,7 @@ async def list_files(harness: TwinHarness, uid: str) -> list[FileKey]:
 
 async def run_background_work(harness: TwinHarness, uid: str) -> list[str]:
     """Run the background work, as after a restart, and return the quotes of the person's statements."""
-    await make_eraser(harness).catch_up()
+    await make_eraser(harness, rewrite_after_s=3600).catch_up()
     for _ in range(2):  # Reading queues a file again if it waits to share another upload's text.
         for file in await list_files(harness, uid):
             assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(file)).again
@@ -97,7 +71,7 @@ async def test_answer_during_a_reading_is_applied_after_it(harness: TwinHarness)
     file = await harness.upload(uid, "_chat.txt", CHAT)
     await answer(harness, uid, file, "Storm", "Ben")
     await harness.adapters.documents.save_speaker_answer(uid, file.sha256, ["Ben"])
-    await make_eraser(harness).reattribute(uid)
+    await make_eraser(harness, rewrite_after_s=3600).reattribute(uid)
     await answer(harness, uid, file)
     assert await run_background_work(harness, uid) == []
 
@@ -107,7 +81,7 @@ async def test_erasing_the_answered_export_keeps_a_later_one(harness: TwinHarnes
     await answer(harness, uid, await harness.upload(uid, "_chat.txt", CHAT), "Storm")
     assert not (await harness.upload(uid, "_chat.txt", LONGER_CHAT)).needs_answer
     first, _ = await list_files(harness, uid)
-    await make_eraser(harness).erase(ErasureTarget(what="upload", name=first.upload))
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=first.upload))
     assert await run_background_work(harness, uid) == ["I love jazz.", "I love tea."]
 
 
@@ -127,7 +101,7 @@ TEA = claim("like", "love tea", "tea")
 
 async def read_with(harness: TwinHarness, uid: str, model: ScriptedExtraction) -> list[str]:
     """Run the background work with an LLM, and return the keys of the person's statements."""
-    await make_eraser(harness).catch_up()
+    await make_eraser(harness, rewrite_after_s=3600).catch_up()
     pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
     for file in await list_files(harness, uid):
         assert not (await pipeline.import_file(file)).again

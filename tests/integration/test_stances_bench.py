@@ -11,6 +11,8 @@ from evals.stances.minutes import Case, Minutes
 from parley.testing import Call, Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 FILLER = " That is how it has been for a long while." * 4
 MEETINGS = {
     "2020-01/day.md": f"""

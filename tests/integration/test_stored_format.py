@@ -6,6 +6,8 @@ import pytest
 
 from tests.cli import run_cli
 
+pytestmark = pytest.mark.core
+
 
 def list_contents(folder: Path) -> dict[Path, tuple[int, int]]:
     return {path: (path.stat().st_mode, path.stat().st_mtime_ns) for path in (folder, *folder.rglob("*"))}

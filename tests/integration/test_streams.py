@@ -16,6 +16,8 @@ from memory.redis_streams import RedisStreams
 from parley.system.processes import ProcessId, ServerFailed
 from parley.testing.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.core
+
 
 @pytest.fixture
 async def streams(falkordb_socket: str) -> AsyncIterator[RedisStreams]:
@@ -92,6 +94,7 @@ async def test_failed_start_raises_nothing() -> None:
     assert await RedisStreams(fail).publish("c", "m") is False
 
 
+@pytest.mark.own_process("It kills Redis.")
 async def test_publish_restarts_killed_redis(folder: Path) -> None:
     streams = RedisStreams(lambda: embedded_falkordb.start_or_join(folder))
     assert await streams.publish("c", "m")
@@ -103,6 +106,7 @@ async def test_publish_restarts_killed_redis(folder: Path) -> None:
     await streams.close()
 
 
+@pytest.mark.own_process("It kills Redis.")
 async def test_subscription_ends_when_redis_is_lost(folder: Path) -> None:
     streams = RedisStreams(lambda: embedded_falkordb.start_or_join(folder))
     async with streams.subscribe("c") as pieces:
@@ -114,6 +118,7 @@ async def test_subscription_ends_when_redis_is_lost(folder: Path) -> None:
     await streams.close()
 
 
+@pytest.mark.own_process("It kills Redis.")
 async def test_subscribe_restarts_killed_redis(folder: Path) -> None:
     streams = RedisStreams(lambda: embedded_falkordb.start_or_join(folder))
     assert await streams.is_alive()

@@ -6,12 +6,16 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from parley.testing.server import JUNE, server_environment
 from parley.testing.waiting import wait_for
 from serving.runtime.lifecycle import stop_server
 from serving.runtime.record import RAY_PID_FILE
+
+pytestmark = pytest.mark.own_process("It kills Ray's driver and the supervisor.")
 
 
 def test_ray_is_replaced_with_its_driver_and_exits_with_the_supervisor(tmp_path: Path) -> None:

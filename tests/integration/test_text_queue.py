@@ -3,7 +3,7 @@
 import asyncio
 import json
 import re
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from copy import replace
 from dataclasses import dataclass
 from io import BytesIO
@@ -11,11 +11,9 @@ from typing import Any
 from unittest.mock import AsyncMock, Mock
 
 import pytest
-import pytest_asyncio
 
 from actors.chatting.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from actors.hosting.jobs import LlmTwinJobs
-from ingestion.extraction.job import LlmExtractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
 from ingestion.steps.replacing import answer_replacement
@@ -48,20 +46,13 @@ from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
-from tests.integration.imports import build_file, events, receive
+from tests.integration.imports import build_extractor, build_file, events, receive
 from tests.integration.rereading import JAZZ, SUSHI, Owner
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+from tests.unit.wording import Containing
 
 FILLER = [f"Look at photo number {number}." for number in range(40)]
 FORMS = ["note", "export", "posts", "chat"]
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("queue"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 class FlakyModel(ScriptedExtraction):
@@ -94,7 +85,7 @@ class Writer(Owner):
     async def activate(self, model: FlakyModel | None, **overrides: object) -> None:
         dependencies = {
             "jobs": LlmTwinJobs(model) if model else fallback.build_twin_jobs(),
-            "extractor": LlmExtractor(model) if model else fallback.build_extractor(),
+            "extractor": build_extractor(model),
             "check_imports": self.harness.adapters.documents.check_imports,
             "is_importing": self.harness.adapters.documents.has_unfinished_import,
             "queue_messages": lambda _, ids: self.queue.add_messages(ids),
@@ -133,16 +124,12 @@ class Writer(Owner):
 
     async def step(self) -> None:
         await QueueReader(
-            build_ingestion_stores(self.harness.adapters),
-            self.uid,
-            LlmExtractor(self.model) if self.model else fallback.build_extractor(),
+            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model)
         ).read_files(self.twin.memory)
 
     async def drain(self, *, has_llm: bool = True) -> None:
         reader = QueueReader(
-            build_ingestion_stores(self.harness.adapters),
-            self.uid,
-            LlmExtractor(self.model) if has_llm and self.model else fallback.build_extractor(),
+            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model if has_llm else None)
         )
         twin = self.twin.memory
         while await reader.read_messages(twin) or await reader.read_files(twin):
@@ -185,8 +172,7 @@ async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
 
 
 @pytest.fixture
-async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Writer:
-    monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)
+async def ana(harness: TwinHarness) -> Writer:
     return await create_writer(harness, FlakyModel())
 
 
@@ -212,6 +198,7 @@ async def test_text_waits_until_the_llm_returns_or_is_disconnected(
     assert not await ana.queue.has_waiting()
 
 
+@pytest.mark.core
 async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writer) -> None:
     bo = await ana.harness.person("bo")
     ana.model.error = LlmUnavailable("It is down.")
@@ -224,7 +211,7 @@ async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writ
 
     with pytest.raises(LlmUnavailable):
         await ana.drain()
-    assert "Waiting for the LLM. It is down." in str((await ana.get_status(place)).reason)
+    assert (await ana.get_status(place)).reason == Containing("Waiting", "It is down.")
     assert SUSHI not in await ask_as_guest("first")
     ana.model.error = None
     await ana.drain()
@@ -382,6 +369,7 @@ async def test_an_import_that_cannot_be_consolidated_ends_with_a_warning(ana: Wr
     assert not await ana.twin.memory.has_waiting_text()
 
 
+@pytest.mark.core
 async def test_erasing_a_file_takes_only_its_own_entries_out_of_a_consolidation(ana: Writer) -> None:
     await ana.upload("note", SUSHI)
     erased = await ana.upload("export", JAZZ)
@@ -514,6 +502,7 @@ async def test_a_dropped_limit_brings_the_confirmation(ana: Writer, form: str, m
     assert question.answers == ("that is all", "try again")
 
 
+@pytest.mark.core
 async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:
     post = await ana.append(WordsPosted(project=ana.project, text=SUSHI))
     place = await ana.upload("note", JAZZ)
@@ -611,9 +600,7 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
             await writer.write("posts", SUSHI)
             jobs.create_task(
                 QueueReader(
-                    build_ingestion_stores(harness.adapters),
-                    writer.uid,
-                    LlmExtractor(writer.model) if writer.model else fallback.build_extractor(),
+                    build_ingestion_stores(harness.adapters), writer.uid, build_extractor(writer.model)
                 ).read_messages(writer.twin.memory)
             )
         await all_blocked.wait()

@@ -1,10 +1,8 @@
 """The twin without Ray, on a real journal, Mem0, Graphiti and embedder."""
 
-from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
-import pytest_asyncio
 
 from graph.graphiti_graph import open_graph
 from memory.retrieval.mem0_store import Mem0Store
@@ -13,18 +11,12 @@ from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select_events
 from parley.people import Person as Registered
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
+
+pytestmark = pytest.mark.core
 
 NOTES = "Date: 2026-05-20\n\nI love grilled sardines.\nI can't eat peanuts, I am allergic to them.\n"
 QUESTION = "What do you like to eat?"
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("twin"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 async def read_journal(harness: TwinHarness, uid: str) -> list[StoredEvent]:

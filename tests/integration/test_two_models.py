@@ -19,6 +19,8 @@ from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Rep
 from tests.integration.every_job import TESTED_JOBS, prepare_runs, write_right_answer
 from tests.integration.model_client import MESSAGES
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 GUARDS = ("extract", "parse", "judge", "discretion", "mediate", "answer")
 FAILURES = {
     "outage": ErrorReply(503),

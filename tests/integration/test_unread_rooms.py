@@ -1,12 +1,11 @@
 """What rooms make of text that waits, was skipped or has no known author, on real stores."""
 
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from copy import replace
 from dataclasses import dataclass
 from unittest.mock import AsyncMock, Mock
 
 import pytest
-import pytest_asyncio
 
 from actors.representing.judging.judge import Judge
 from actors.twin import Twin
@@ -33,18 +32,10 @@ from tests.fakes.extraction import ScriptedExtraction
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.fakes.twin_handle import make_handle
 from tests.integration.imports import build_file, drain, message, receive, telegram
-from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.integration.twin_fixtures import TwinHarness
 
 HISTORY = [f"Look at photo number {number}." for number in range(40)]
 PEANUTS = Allergy(allergen="peanuts")
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def harness(
-    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("unread"), fresh_database, falkordb_socket) as harness:
-        yield harness
 
 
 @dataclass

@@ -9,6 +9,8 @@ from parley.testing import Scenario, ScriptedEndpoint
 from tests.cli import run_evals
 from tests.fakes.watching import notice_words
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 FILES = {
     "month": {
         "project": "A choir.",

@@ -25,6 +25,8 @@ from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.fakes.web_site import redirect
 
+pytestmark = pytest.mark.core
+
 
 class WebhookHarness:
     """A project with Ana's webhook. Its receiver gives `answers`, and after them 204."""

@@ -11,6 +11,8 @@ from tests.fakes.http_server import Answer, Request
 from tests.fakes.network import FakeNetwork
 from tests.fakes.web_site import Pages, page, redirect, robots, web_site
 
+pytestmark = pytest.mark.core
+
 
 @pytest.mark.parametrize(
     "addresses", [["127.0.0.1"], ["10.0.0.7"], ["93.184.215.14", "192.168.1.1"], ["::ffff:127.0.0.1"], ["fe80::1"]]

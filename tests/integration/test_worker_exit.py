@@ -4,6 +4,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.own_process("The end of a worker's process is the subject.")
+
 WORKER = """
 import sys
 from parley.llm.cause import current_cause

@@ -171,7 +171,8 @@ async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncItera
     assert isinstance(memory_store, Mem0Store)
     assert isinstance(graph, GraphitiGraph)
     try:
-        yield TwinHarness(adapters, memory_store, graph, embedder)
+        with patch("ingestion.reading.queue._MAX_GATHER_S", 0):  # Each reading would first wait for further files.
+            yield TwinHarness(adapters, memory_store, graph, embedder)
     finally:
         await memory_store.close()
         await graph.close()
