@@ -43,7 +43,9 @@ class Operation:
             for event in parse_events([response.text]):
                 validator.validate({"event": event.kind, "data": event.json})
         if media_type.endswith("json"):
-            jsonschema.validate(response.json(), {**content[media_type]["schema"], **self.document})
+            jsonschema.Draft202012Validator({**content[media_type]["schema"], **self.document}).validate(
+                response.json()
+            )
 
 
 def list_operations(document: Document) -> Iterator[Operation]:

@@ -7,6 +7,7 @@ shares between files, or say why it cannot: `@pytest.mark.own_process("It kills 
 import multiprocessing.process
 import os
 import sys
+import traceback
 from collections.abc import Generator
 from pathlib import Path
 from typing import Any
@@ -17,7 +18,7 @@ _PARSER_SANDBOX = "ingestion.parsers.sandbox_child"
 """The product parses some formats in a child process, however a test calls it."""
 
 _TRIVIAL = {"git", "ldconfig", "uname"}
-"""Programs that end in milliseconds. Libraries run them on import, so any test could be the first to do so."""
+"""Programs that end in milliseconds. The product and the standard library ask them about the machine."""
 
 _starting: list[list[str]] = []
 """For the running test, and each fixture that is being set up within it, the commands that it has started."""
@@ -26,8 +27,13 @@ _by_fixture: dict[str, list[str]] = {}
 """The commands that each live fixture has started, unless it is shared."""
 
 
+def _is_importing() -> bool:
+    """Some libraries run a program when they are imported, and any test could be the first to import them."""
+    return any(frame.f_globals.get("__name__") == "importlib._bootstrap" for frame, _ in traceback.walk_stack(None))
+
+
 def _record(command: str) -> None:
-    if _starting:
+    if _starting and not _is_importing():
         _starting[-1].append(command)
 
 

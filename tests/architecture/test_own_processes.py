@@ -52,6 +52,9 @@ def test_bad_reason(per_file): ...
 def test_good_reason(per_file):
     subprocess.run(["true"])
 
+def test_good_library():
+    import library
+
 def test_good_sharing(shared): ...
 def test_good_in_memory(): ...
 """
@@ -61,6 +64,7 @@ def test_good_in_memory(): ...
 def test_a_process_needs_a_shared_fixture_or_a_reason(tmp_path: Path) -> None:
     (tmp_path / "conftest.py").write_text(CONFTEST)
     (tmp_path / "test_it.py").write_text(TESTS)
+    (tmp_path / "library.py").write_text("import subprocess; subprocess.run(['true'])")
     options = ["--disable-plugin-autoload", "-p", "tests.own_processes", "--junit-xml=report.xml"]
     command = [sys.executable, "-m", "pytest", *options]
     subprocess.run(command, cwd=tmp_path, env={"PYTHONPATH": str(REPOSITORY), "PATH": "/usr/bin:/bin"})
@@ -68,7 +72,7 @@ def test_a_process_needs_a_shared_fixture_or_a_reason(tmp_path: Path) -> None:
     cases = {case.get("name"): case for case in ElementTree.parse(tmp_path / "report.xml").iter("testcase")}
     refused = {name for name, case in cases.items() if "own_process" in case.findtext("failure", "")}
     passed = {name for name, case in cases.items() if len(case) == 0}
-    assert (len(refused), len(passed)) == (6, 3)
+    assert (len(refused), len(passed)) == (6, 4)
     assert refused == {name for name in cases if name.startswith("test_bad")}
 
 

@@ -26,6 +26,7 @@ from parley.testing.server import (
     start_server,
 )
 from parley.testing.waiting import PATIENCE_S, wait_for
+from tests.e2e import stores
 from tests.e2e.selftests import TOKENS_PER_DAY
 from tests.e2e.server import JULY, ApiClient, assert_accepted
 from tests.e2e.stories import run_and_check
@@ -77,6 +78,7 @@ def _run_shared_server(state: Path, settings: dict[str, str]) -> Generator[Runni
         google_api({"primary": Calendar("Main")}) as google,
         running_server(state, **settings, **google_environment(google)) as server,
     ):
+        stores.commit_without_waiting(server)
         yield server
 
 

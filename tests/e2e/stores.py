@@ -101,6 +101,13 @@ def disable_compression(server: RunningServer) -> None:
         connection.execute("ALTER TABLE event ALTER COLUMN payload SET STORAGE EXTERNAL")
 
 
+def commit_without_waiting(server: RunningServer) -> None:
+    """Let commits return before they are on the disk. That only matters to a test that kills Postgres."""
+    with psycopg.connect(_conninfo(server), autocommit=True) as connection:
+        connection.execute("ALTER SYSTEM SET synchronous_commit = off")
+        connection.execute("SELECT pg_reload_conf()")
+
+
 def flush_tables(server: RunningServer) -> None:
     """Force a checkpoint, so that Postgres writes its tables to disk.
 

@@ -105,6 +105,7 @@ class HttpServer(LocalServer):
 
 class QuietHandler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True  # or each body would wait 40 ms for the acknowledgement of its head
 
     @override
     def log_message(self, format: str, *args: object) -> None:
@@ -122,7 +123,6 @@ class QuietHandler(BaseHTTPRequestHandler):
 
 class _Handler(QuietHandler):
     endpoint: HttpServer
-    wbufsize = 1 << 16  # head and body leave together; else each answer waits 40 ms for an acknowledgement
 
     def do_GET(self) -> None:
         length = int(self.headers.get("content-length", 0))
