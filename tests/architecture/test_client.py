@@ -11,6 +11,7 @@ from tools.generate_client import generate_client
 pytestmark = pytest.mark.core
 
 
+@pytest.mark.own_process("The generator formats its output with Ruff.")
 def test_the_client_has_every_route_and_shape_of_the_document() -> None:
     document = create_app(Settings()).openapi()
     stale = [file.name for file, text in generate_client(document).items() if file.read_text() != text]
