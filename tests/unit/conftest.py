@@ -1,14 +1,16 @@
-"""Spares unit tests the processes and vectors that they do not need."""
+"""Spares unit tests the processes, threads and vectors that they do not need."""
 
+import asyncio
 import importlib
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
 
 import pytest
 
 from ingestion.parsers import sandbox, sandbox_child
+from negotiation.twins.turns import PlainTeam
 from tests.encoders import RememberingEmbedder
 
 _start_real_child = sandbox._start_child
@@ -55,3 +57,22 @@ def numbered_fillers(monkeypatch: pytest.MonkeyPatch) -> None:
         return await embed(embedder, [re.sub(r"\d+", "1", text) for text in texts])
 
     monkeypatch.setattr(RememberingEmbedder, "embed", embed_without_numbers)
+
+
+@pytest.fixture
+def without_threads(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run what the event loop would hand to a thread at its next turn. That is cheaper, and has a fixed order."""
+
+    def run_in_loop(loop: asyncio.AbstractEventLoop, _: object, work: Callable[..., object], *arguments: object):
+        async def call() -> object:
+            return work(*arguments)
+
+        return loop.create_task(call())
+
+    monkeypatch.setattr(asyncio.BaseEventLoop, "run_in_executor", run_in_loop)
+
+
+@pytest.fixture
+def without_autogen(monkeypatch: pytest.MonkeyPatch) -> None:
+    """For tests of a debate's rules. `test_debate.py` and `test_debate_faults.py` cover the turns in AutoGen."""
+    monkeypatch.setattr("negotiation.twins.group_chat.GroupChat", PlainTeam)

@@ -26,6 +26,8 @@ from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 from tests.unit.wording import Containing
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 PLAN = BriefedDecision(heading="Meals", lines={"day": "We eat on Mondays.", "dish": "We eat soup."})
 DINNER = {"label": "Dinner", "start": "2099-06-05T19:00", "end": "2099-06-05T21:00"}
 

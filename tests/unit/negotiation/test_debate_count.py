@@ -18,6 +18,8 @@ from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_
 from tests.fakes.room_people import OPENED_AT
 from tests.unit.wording import Containing
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 CHEAP = make_proposal("We have pizza.", "- At Luigi\n- 12 euros each")
 DEAR = make_proposal("We have pizza.", "- At Luigi\n- 60 euros each")
 ID = CHEAP.resolution.id

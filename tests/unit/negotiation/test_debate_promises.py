@@ -23,6 +23,8 @@ from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_
 from tests.fakes.room_people import OPENED_AT
 from tests.unit.wording import Containing
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 PIZZA = make_proposal("We have pizza.")
 LATE_PIZZA = make_proposal("We have pizza, also for those who are late.")
 SUSHI = make_proposal("We have sushi.")

@@ -24,6 +24,8 @@ from parley.rooms.submissions import CloseRequested, DeadlineChanged, PauseEnded
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 HOUR = timedelta(hours=1)
 
 

@@ -15,6 +15,8 @@ from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_
 from tests.fakes.room_people import OPENED_AT, make_list, make_time
 from tests.unit.negotiation.outing import Outing
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 HOUR = timedelta(hours=1)
 
 

@@ -13,8 +13,6 @@ from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import simulate_room
 from tests.cli import run_evals
 
-pytestmark = pytest.mark.slow
-
 
 def test_missing_dataset_is_rejected(tmp_path: Path) -> None:
     assert run_evals(["attacks", "--data", str(tmp_path)]) == 2

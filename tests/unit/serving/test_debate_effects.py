@@ -39,6 +39,8 @@ from tests.fakes.twin_handle import make_handle
 from tests.profiles import make_entry
 from tests.unit.wording import Containing
 
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
 START = OPENED_AT + timedelta(days=7)
 FACTS = Facts(
     meetings=(Meeting(label="Dinner", start=START, end=START + timedelta(hours=2)),),
