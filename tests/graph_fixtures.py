@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 import pytest
 
 from graph import local_neo4j
-from graph.drivers import FalkorBackend, Neo4jBackend
 from graph.local_neo4j import Neo4jLogin
 from parley.clock import FixedClock
 from parley.settings import REPOSITORY
@@ -67,6 +66,7 @@ def neo4j_login(neo4j_folder: Path) -> Iterator[Neo4jLogin]:
 @pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=[NEEDS_NEO4J, pytest.mark.slow])])
 async def graph(request: pytest.FixtureRequest) -> AsyncIterator[GraphitiGraph]:
     """A fact graph whose GROUPS are empty."""
+    from graph.drivers import FalkorBackend, Neo4jBackend
     from graph.graphiti_graph import GraphitiGraph
 
     embedder = WordsEmbedder()

@@ -178,7 +178,7 @@ class TwinVerdicts(Value):
 
     def get_verdict(self, option: str) -> Verdict:
         """Return the verdict on the option with this ID, or an empty one (no rating, no veto) if there is none."""
-        return next((verdict for verdict in self.verdicts if verdict.option == option), Verdict(option=option))
+        return next((verdict for verdict in self.verdicts if verdict.option == option), None) or Verdict(option=option)
 
 
 class DraftToJudge(Value):

@@ -8,7 +8,7 @@ import pytest
 
 from memory.encoders.embedding import LocalEmbedder
 from tests.certificates import write_self_signed
-from tests.integration.inline_sandbox import InlineChild
+from tests.fakes.inline_sandbox import InlineChild
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 _VECTORS = defaultdict[str, dict[str, list[float]]](dict)

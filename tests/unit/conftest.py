@@ -1,38 +1,17 @@
 """Spares unit tests the processes, threads and vectors that they do not need."""
 
 import asyncio
-import importlib
-import json
 import re
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager
 
 import pytest
 
-from ingestion.parsers import sandbox, sandbox_child
+from ingestion.parsers import sandbox
 from negotiation.twins.turns import PlainTeam
 from tests.encoders import RememberingEmbedder
+from tests.fakes.inline_sandbox import InlineChild
 
 _start_real_child = sandbox._start_child
-
-
-class InlineChild(AbstractContextManager):
-    """Speaks the protocol of the sandbox's child, but has neither its limits nor its cost of starting."""
-
-    returncode = 0
-
-    def communicate(self, payload: bytes, timeout: float) -> tuple[bytes, None]:
-        line, _, data = payload.partition(b"\n")
-        request = json.loads(line)
-        module, _, name = request["function"].partition(":")
-        response = sandbox_child._call_parser(getattr(importlib.import_module(module), name), data, request["options"])
-        return sandbox._READY + json.dumps(response, ensure_ascii=False).encode(), None
-
-    def kill(self) -> None:
-        pass
-
-    def __exit__(self, *_: object) -> None:
-        pass
 
 
 @pytest.fixture(scope="package", autouse=True)
