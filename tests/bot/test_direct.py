@@ -25,7 +25,6 @@ class Chat:
     """A group in which Ana and Ben have joined, and Ben's direct chat."""
 
     def __init__(self, club: Club) -> None:
-        club.llm.reset()
         self.llm, self.api = club.llm, club.api
         self.network = cast(TelegramNetwork, club.network)
         self.group, (self.ana, ben, _) = club.link_group()
