@@ -1,9 +1,9 @@
 """A server with the bot on a chat service, and the steps that its users often take."""
 
-import multiprocessing
 import os
 from collections.abc import Mapping
 from contextlib import ExitStack
+from multiprocessing.context import ForkServerContext, SpawnContext
 from pathlib import Path
 
 import psycopg
@@ -55,7 +55,7 @@ class Club:
 
         def run(command: str) -> None:
             environment = server_environment(self._state, JUNE, {})
-            context = multiprocessing.get_context("forkserver" if CAN_FORK else "spawn")  # A fork has its imports.
+            context = ForkServerContext() if CAN_FORK else SpawnContext()  # A fork has its imports.
             process = context.Process(target=_run_command, args=[environment, command, str(backup)])
             process.start()
             process.join()
