@@ -39,10 +39,10 @@ dev: .venv/.dev ## Add the extras, the Slack plug-in and the development tools
 demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dating profile
 	@$(PARLEY) demo
 
-test: .venv/.dev ## Test the rules, the stores, and a journey each on Ray and in a browser
+test: .venv/.dev ## Test the rules, the stores, and a first visit in a browser
 	@$(PYTEST) -m "not slow and not core" $(QUICK)
 
-test-core: .venv/.dev ## Test access, privacy, erasure, upgrades, crashes on Ray and the page's main paths
+test-core: .venv/.dev ## Test access, privacy, erasure, upgrades, the demo and two kills on Ray, and the page's main paths
 	@$(MAKE) --no-print-directory npm-for-tests
 	@$(PYTEST) -m "core and not slow" --ignore tests/unit
 

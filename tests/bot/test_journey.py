@@ -16,7 +16,7 @@ pytestmark = pytest.mark.own_process("The journey kills, restarts and restores a
 HAS_DEFAULT_LIMITS = os.environ.get("PARLEY_TEST_SYNAPSE_LIMITS") == "1"
 """Play the whole first story under Synapse's default rate limits, which takes ten minutes.
 
-Otherwise the bot is limited during its decision, with pauses a tenth as long.
+Otherwise the bot has those limits only during its decision.
 """
 
 
@@ -47,7 +47,7 @@ class TestMatrix(JourneyContract):
 
     @override
     def start_rate_limits(self, club: Club) -> None:
-        club.network.limit_bot(True, per_second=0 if HAS_DEFAULT_LIMITS else 2)
+        club.network.limit_bot(True)
 
     @override
     def end_rate_limits(self, club: Club) -> None:

@@ -1,4 +1,4 @@
-"""Parley as it ships, on Ray and with an LLM: the demo, and a first visit in a browser. The LLM is scripted."""
+"""Parley with its default settings and a scripted LLM: the demo on Ray, and a first visit in a browser."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from rich.console import Console
 
 from parley.testing import Move, Scenario, ScriptedEndpoint, entry
-from parley.testing.server import RunningServer, running_server
+from parley.testing.server import RUNTIME, RunningServer, running_server
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
@@ -48,12 +48,19 @@ def llm() -> Iterator[ScriptedEndpoint]:
         yield endpoint
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def default_server(tmp_path_factory: pytest.TempPathFactory, llm: ScriptedEndpoint) -> Iterator[RunningServer]:
-    with running_server(tmp_path_factory.mktemp("journeys"), **llm.environment) as server:
+    with running_server(tmp_path_factory.mktemp("on-ray"), **llm.environment) as server:
         yield server
 
 
+@pytest.fixture
+def empty_server(tmp_path_factory: pytest.TempPathFactory, llm: ScriptedEndpoint) -> Iterator[RunningServer]:
+    with running_server(tmp_path_factory.mktemp("empty"), **RUNTIME, **llm.environment) as server:
+        yield server
+
+
+@pytest.mark.core
 def test_a_reply_changes_the_decision_of_the_demo(
     default_server: RunningServer, llm: ScriptedEndpoint, tmp_path: Path
 ) -> None:
@@ -83,11 +90,11 @@ def test_a_reply_changes_the_decision_of_the_demo(
 
 
 def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
-    default_server: RunningServer, llm: ScriptedEndpoint, tab: Tab, tmp_path: Path
+    empty_server: RunningServer, llm: ScriptedEndpoint, tab: Tab, tmp_path: Path
 ) -> None:
     moves = [Move("Sandwiches at our desks"), Move("Pizza at Luigi's", "We meet **at noon**.", when="Noor's twin")]
     llm.play(Scenario(question="lunch", lists=[{"name": "lunch"}], moves=moves))
-    tab.page.goto(default_server.url)
+    tab.page.goto(empty_server.url)
     tab.type("What is your name?", "Noor")
     tab.press("Get started")
 

@@ -83,11 +83,11 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
     events_by_run = []
     for known in (plain, confidential):
         harness = RoomHarness(config)
-        ana = (await make_twin(known)).representative
+        ana = await make_twin(known)
         if known is plain:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
-        result = await harness.room(cast(Any, ana), RoomPerson("ben", {"Friday": 5})).run()
+        result = await harness.room(cast(Any, ana.representative), RoomPerson("ben", {"Friday": 5})).run()
         assert result.winner.label == "Saturday"
         events_by_run.append(sorted(stored.event.model_dump_json() for stored in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
