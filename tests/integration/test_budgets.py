@@ -67,7 +67,7 @@ async def test_an_import_uses_its_whole_allowance_and_no_budget(ledger: ModelLed
     assert await ledger.get_allowance_left("payer") == 1
 
     await spend(ledger, IMPORT, 1)
-    with pytest.raises(LlmOverBudget, match=r"Your daily.*MODEL__IMPORT_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"Your daily allowance.*MODEL__IMPORT_TOKENS_PER_DAY"):
         await spend(ledger, IMPORT, 1)
     assert await ledger.has_budget(Cause("payer", Priority.ROOM))
 
@@ -154,7 +154,7 @@ async def test_erasure_does_not_refund_the_server(ledger: ModelLedger, postgres:
     await spend(ledger, CHAT, 30_000)
     await erase(postgres, "payer")
     assert await ledger.get_cost_today("payer") == Cost()
-    with pytest.raises(LlmOverBudget, match=r"server's daily.*00:00 UTC.*SERVER_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"server's daily LLM budget.*00:00 UTC.*SERVER_TOKENS_PER_DAY"):
         await spend(ledger, Cause(None, Priority.INTERACTIVE), 1)
 
 

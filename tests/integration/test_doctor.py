@@ -252,7 +252,7 @@ def test_each_plugin_that_does_not_load_is_reported_and_stops_no_other(tmp_path:
         *("connector forum", "connector gone", "connector website", "chat bot on gone"),
     ]
     assert failed["parsers"] == Containing("'urgent'", "parley_urgent", "TypeError", "Urgent.priority")
-    assert failed["connectors"] == Containing("'wiki'", "parley_broken")
+    assert failed["connectors"] == Containing("'wiki'", "parley_broken", "cannot be loaded")
     assert failed["messengers"] == Containing("'pigeon'", "parley_broken", "serving.bot.messenger.ChatService")
     assert "No module named 'forum_sdk'" in failed["connector forum"]
     assert "Correct PARLEY_CONNECTORS__WEBSITE__NETWERKS" in failed["connector website"]

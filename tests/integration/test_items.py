@@ -97,7 +97,7 @@ async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarnes
     at = (await events(harness, uid, AppointmentImported))[-1].occurred_at
     facts = [x for x in await harness.graph.list_facts(person_group(uid), at) if x.relation == "AVAILABLE"]
     assert [fact.text for fact in facts if fact.attributes["kind"] == "busy"] == [
-        Containing("Sven", "2026-06-10 12:30", "2026-06-10 13:30 UTC", "lunch")
+        Containing("Sven is busy", "2026-06-10 12:30", "2026-06-10 13:30 UTC", "lunch")
     ]
     assert "free" in {fact.attributes["kind"] for fact in facts}
 

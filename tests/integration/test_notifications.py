@@ -350,7 +350,7 @@ async def test_invitation_with_a_question_is_one_message(group: Group, muted: li
 async def test_the_result_has_the_readers_own_time(group: Group) -> None:
     await group.count("fri")
     [message] = await group.deliver()
-    assert "Saturday 13 June 2026 03:00-05:00" in read_text(message)
+    assert "For you: fri: Saturday 13 June 2026 03:00-05:00" in read_text(message)
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:

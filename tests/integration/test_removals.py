@@ -164,8 +164,8 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
 
     [question] = await ida.list_questions()
     assert question.text.splitlines() == [
-        Containing("notes.md", "2 sentences"),
-        Containing("earlier"),
+        Containing("notes.md", " 2 sentences", "both count"),
+        Containing("Only the earlier"),
         "• Allergic to kiwi",
         "• Loves sushi",
         Containing("asked again", "hard limit"),

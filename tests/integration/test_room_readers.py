@@ -158,7 +158,7 @@ async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) 
     await ana.run_debate("dinner", Move(make_proposal("Pizza."), to_people=(own, other)), wait_for_people=True)
 
     notices = (await list_notifications(*ana.calls, "ana")).notifications
-    assert Containing(own.text, own.sentence) in [notice.text for notice in notices]
+    assert Containing(own.text, "others would be told", own.sentence) in [notice.text for notice in notices]
     assert "knee" not in str(notices)
 
 

@@ -282,7 +282,7 @@ class Referee:
 
         agreed = sum(person.find_response(text) == "agreed" for person in people)
         who = f"{agreed} of {len(people)}" if agreed else "Nobody"
-        assert f"{who} agreed" in state.record.count, "the record miscounts"
+        assert f" {who} agreed" in f" {state.record.count}", "the record miscounts"
         assert state.progress.turnout is None, "a decision gives another count"
         if any(person.is_possible.get((text, limit.word)) for person in people for limit in person.limits):
             self.seen.add("adopted after a limit was lifted")

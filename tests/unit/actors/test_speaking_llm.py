@@ -215,7 +215,7 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
         await ana.world.journal.append(await learner.build_events(feedback), "t")
 
     [choice] = (await twin.memory.profile()).decisions.values()
-    assert choice.description == Containing("as a whole", "Sell?", "We sell, if Ben keeps the barn.")
+    assert choice.description == Containing("accepted", "as a whole", "Sell?", "We sell, if Ben keeps the barn.")
     await twin.representative.judge(QUESTION, DraftToJudge(options=[SALE.resolution], may_strike=True))
     shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
     assert "We sell, if Ben keeps the barn." in shown

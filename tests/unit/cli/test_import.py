@@ -231,7 +231,7 @@ def test_review_of_a_folder_is_short_and_one_command_undoes_it(
     assert run_import(write_files(tmp_path, *names)) == 0
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) < 30
-    assert Containing("90 more", "--json") in lines
+    assert Containing(" 90 more", "--json") in lines
     assert lines[-2].endswith("parley undo-import 0 1")
 
 
@@ -241,7 +241,7 @@ def test_dry_run_lists_each_file(tmp_path: Path, server: FakeServer, capsys: pyt
     assert run_import(write_files(tmp_path, "a.zip"), "--dry-run") == 0
     output = read_output(capsys)
     assert "1,204 │ 611 │ 2024-03-01 │ 2026-06-13" in output
-    assert output == Containing("a.zip: 3 lines without a date.", "9 .jpg", "1 of 1", "nothing was stored")
+    assert output == Containing("a.zip: 3 lines without a date.", "Skipped 9 .jpg", " 1 of 1 ", "nothing was stored")
     assert server.sent == []
 
 

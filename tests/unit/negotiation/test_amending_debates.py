@@ -24,7 +24,6 @@ from tests.fakes.room_people import OPENED_AT, make_config
 from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
-from tests.unit.wording import Containing
 
 pytestmark = pytest.mark.usefixtures("without_autogen")
 
@@ -122,7 +121,7 @@ async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_thei
     await room.send(RequestPass(None, is_organiser=True))
 
     lines = describe_debate("proposed", "ana", await room.history(), "UTC")[1].splitlines()
-    assert lines[1] == Containing("ends", "earlier decision")
+    assert lines[1] == "This ends: A line of an earlier decision"
 
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"), admits_guests=True)
     await room.open_planner_room("Fridays", "- At seven", ["zqxline"])

@@ -33,7 +33,7 @@ def test_the_preview_names_what_is_over_the_budget() -> None:
 
 def test_a_budget_that_a_poll_cannot_enforce_is_unused() -> None:
     config = configure("Roma (€20 each) or Lotus?", Price(amount=30, currency="EUR", per="person"))
-    assert config.unused == (Containing("30 EUR", "without a price"),)
+    assert config.unused == (Containing(" 30 EUR per person", "without a price"),)
 
 
 @pytest.mark.parametrize(("per", "is_over"), [("person", False), ("household", True), ("group", True)])

@@ -236,7 +236,7 @@ async def test_only_whoever_blocks_a_proposal_sees_it_and_may_lift_the_veto():
     room = DebateHarness(ScriptedMediator([SUSHI]), Debater("ana", limits=("sushi",)), Debater("ben"))
     debate = await room.run("ana")
 
-    assert (debate.proposal, debate.notice) == (None, Containing("No proposal", "possible"))
+    assert (debate.proposal, debate.notice) == (None, "No proposal was possible for everybody.")
     assert "We have sushi" not in (await room.show("ben")).model_dump_json()
     assert debate.you
     [question] = debate.you.questions
@@ -484,7 +484,7 @@ async def test_if_no_time_suits_all_the_mediator_learns_when_most_are_free_but_n
 
     free = await list_free_times(date(2026, 6, 3), ana, ben, Debater("cleo"))
     assert free == ["Wednesday 3 June 2026, all day: all but 1"]
-    assert await list_free_times(date(2026, 6, 2), ana, ben) == [Containing("no time")]
+    assert await list_free_times(date(2026, 6, 2), ana, ben) == ["There is no time at which most are free."]
 
 
 async def test_the_mediator_gets_the_twenty_longest_stretches():

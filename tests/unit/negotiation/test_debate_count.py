@@ -103,7 +103,7 @@ async def test_an_objector_counts_against_a_later_version_until_they_answer_agai
 
     state = await room.show()
     assert state.winner is None
-    assert "no majority" in state.record.headline
+    assert state.record.headline == Containing("Nothing was decided", "no majority")
 
 
 async def test_a_change_of_mind_counts_each_time():

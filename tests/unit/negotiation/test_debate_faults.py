@@ -129,7 +129,7 @@ async def test_a_failed_revision_hides_no_veto():
     await room.send(Object("ana", "I cannot.", is_veto=True))
     debate = await room.pause()
 
-    assert debate.notice == Containing("not possible", "could not revise")
+    assert debate.notice == Containing("is not possible for somebody", "could not revise")
 
 
 async def test_an_outage_gives_a_plan_under_review_no_deadline():

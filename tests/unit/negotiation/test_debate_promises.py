@@ -213,7 +213,7 @@ async def test_a_veto_that_was_met_leaves_the_room_undecided_until_a_late_agreem
     await agree(room, SUSHI, "ana", "cleo")
     await close(room)
     record = (await room.show("ana")).record
-    assert record.headline == Containing("Nothing was decided", "veto", "missing")
+    assert record.headline == Containing("Nothing was decided", "A veto was not lifted", "missing")
     assert record.count == ""
 
     await agree(room, SUSHI, "ben")
@@ -262,7 +262,7 @@ async def test_a_veto_holds_for_a_revision_that_is_still_posted():
 
     you = (await room.read("ben")).you
     assert debate.proposal.id == LATE_PIZZA.resolution.id
-    assert debate.notice == Containing("earlier version", "not possible")
+    assert debate.notice == Containing("earlier version", "not possible for somebody")
     assert (you.response, you.has_vetoed, you.is_asked_again) == ("objected", True, True)
     assert await close(room) is None
 
@@ -403,8 +403,7 @@ async def test_words_beyond_a_budget_wait_for_the_next_pass_and_a_veto_counts_at
     payers = limit_budgets(room, "ben")
     await room.send(VETO)
     debate = await room.pause()
-    assert (debate.notice, debate.has_failed, payers) == (Containing("is not possible"), False, [])
-    assert "budget" not in debate.notice
+    assert (debate.notice, debate.has_failed, payers) == ("This is not possible for somebody.", False, [])
     assert "budget is spent" in await read_notice(room, "ben")
 
     await room.send(PostComment("ben", "Hello?"))
@@ -436,7 +435,7 @@ async def test_words_beyond_a_budget_are_tried_again_each_day_until_it_has_renew
 
 async def test_a_first_pass_beyond_the_budget_is_no_outage_and_is_held_later():
     room = await start(LlmOverBudget("The budget is spent."), PIZZA)
-    assert (await room.read()).notice == Containing("budget", "renews")
+    assert (await room.read()).notice == Containing("budget for this question", "renews")
 
     assert (await room.pause()).proposal
 

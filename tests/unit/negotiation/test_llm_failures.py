@@ -190,7 +190,7 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
         patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
         room = await scene.decide(*MENU, topics=["food"])
     state = await scene.read(room, "ben")
-    assert state.record.headline == Containing("Sushi leads", "Waiting", "read")
+    assert state.record.headline == Containing("Sushi leads", "Waiting", "everybody's", "read")
     assert state.progress.closes_at
     assert state.result
     assert state.result.provisional
@@ -256,5 +256,5 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     await world.journal.append([again], "again")
     await scene.twins["ana"].memory.set_messages_aside([str(again.id)])
     [question] = await scene.twins["ana"].editor.list_questions()
-    assert question.text == Containing("could not read", "messages")
+    assert question.text == Containing("could not read", "your messages")
     assert "Fridays" not in question.text

@@ -138,7 +138,7 @@ async def test_no_name_points_to_the_owner_of_a_veto_or_a_doubt() -> None:
     poll["cem"].rules_out = frozenset({"satay"})
     await poll.count()
     assert await read_sections(poll) == {
-        "reasons": [Containing("only option")],
+        "reasons": ["It is the only option left."],
         "alternatives": ["Ruled out: satay."],
     }
 
@@ -156,7 +156,7 @@ async def test_a_vote_replaces_what_its_twin_said() -> None:
     sections = await read_sections(poll)
     assert sections["reasons"][:2] == ["Ben can accept pizza if need be.", "Pizza: Ana likes it."]
     assert sections["dissent"] == ["Cem voted against pizza."]
-    assert (await poll.read()).record.count == Containing("1 of 3", "twins", "2")
+    assert (await poll.read()).record.count == Containing("1 of 3 answered", "twins", "for 2.")
 
 
 async def test_a_failed_motion_has_its_opponents_as_reasons() -> None:
@@ -174,7 +174,7 @@ async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
     await poll.count()
     assert await read_sections(poll) == {
         "alternatives": ["Ruled out: satay and sushi."],
-        "open_points": [Containing("other options")],
+        "open_points": [Containing("organiser", "other options")],
     }
 
 

@@ -103,7 +103,7 @@ async def test_a_poll_says_that_its_openers_budget_is_spent_and_goes_on_when_tha
     room = await group.decide("pizza", "sushi")
     state = await group.read(room, "ben")
     assert (state.status, state.progress.waiting_for) == ("open", "budget")
-    assert state.record.headline == Containing("Waiting", "budget")
+    assert state.record.headline == Containing("Waiting", "organiser's", "server's", "budget")
     assert "unavailable" not in state.model_dump_json()
 
     group.spent = set()

@@ -122,7 +122,7 @@ def test_every_outlook_row_is_busy_or_counted() -> None:
     table = write_outlook_calendar(("15.06.2026", 2), ("16.06.2026", 3), ("15.06.2001", 2), ("never", 2))
     document = parse_chat("calendar.csv", table)
     assert (len(document.events), sum(document.skipped.values())) == (1, 2), document.left_out
-    assert Containing("Events", "cannot be read", ": 1") in document.left_out
+    assert Containing("Events", "cannot be read", ": 1.") in document.left_out
 
 
 def test_every_parser_of_records_has_a_writer() -> None:

@@ -302,8 +302,8 @@ def test_skipped_content_is_reported() -> None:
     assert starts(document) == ["06-10T08:00"]
     assert document.left_out == (
         Containing("lines", ": 2."),
-        Containing("Events", ": 1."),
-        Containing("no readable date", "free"),
+        Containing("Events", "left out: 1."),
+        Containing("no readable date", "not show", "free"),
     )
 
 

@@ -46,7 +46,7 @@ def test_invalid_character_references_are_replaced() -> None:
 def test_text_without_a_date_is_counted_and_the_others_are_read(date: str) -> None:
     document = parse_chat("a.xml", HEAD + sms("when?", date) + sms("fine") + "</smses>")
     assert [item.text for item in document.items] == ["fine"]
-    assert document.text == Containing("(1 messages", "not")
+    assert document.text == Containing("(1 messages", "not be read")
 
 
 @pytest.mark.parametrize(

@@ -198,7 +198,7 @@ async def read_note(group: Group, room: str = "") -> list[str]:
 async def test_a_secret_in_the_same_message_reaches_the_mediator_as_its_receipt_says() -> None:
     group, reply = await tell_need(FOR_MEDIATOR, f"{BROKE} Don't tell the others.")
     assert await read_note(group) == [FOR_MEDIATOR["wording"]]
-    assert Containing("mediator", f"“{FOR_MEDIATOR['wording']}”") in reply.splitlines()
+    assert Containing("Only the mediator", f"“{FOR_MEDIATOR['wording']}”") in reply.splitlines()
 
 
 @pytest.mark.parametrize(("read", "heard"), [(FOR_MEDIATOR, FOR_MEDIATOR["wording"]), (FOR_GROUP, NEED)])
@@ -211,7 +211,7 @@ async def test_later_secrecy_leaves_the_mediator_the_need_without_its_cause(
         await group.twins["ana"].editor.correct(await group.find_entry("ana", "broke"), change, "t")
     else:
         reply = await chat(group, "Keep private what I need to stay on the project")
-        assert Containing("mediator", f"“{heard}”") in reply.splitlines()
+        assert Containing("Only the mediator", f"“{heard}”") in reply.splitlines()
     assert await list_heard(group.twins["ana"]) == (set(), {heard})
     assert await read_note(group) == [heard]
 

@@ -36,7 +36,7 @@ async def test_a_withdrawal_hides_a_leading_idea_before_and_after_the_recount(ca
     await room.submit(FORGETTING)
     assert await find_words(room, words) == "agree"
     state = view_openly(await room.events(), "ben").build_state()
-    assert "withdrawn" in state.record.headline
+    assert state.record.headline == "What led has been withdrawn, so the votes are counted again."
     assert [message.describe() for message in state.conversation] == [
         "Ana's twin: (withdrawn)",
         f"Cara's twin: {room.cara.says}",

@@ -30,7 +30,7 @@ async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
 )
 async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None:
     reply, winner = await tell_and_decide(messages)
-    assert Containing("mediator", "“I cannot have any mussel.”") in reply.splitlines(), reply
+    assert Containing("Only the mediator", "“I cannot have any mussel.”") in reply.splitlines(), reply
     assert winner == "Rice", reply
 
 

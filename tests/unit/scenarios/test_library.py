@@ -41,7 +41,7 @@ async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_l
     assert decision.winner == "pizza"
     assert "peanut" not in str(decision)
     assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}
-    assert str(ana).splitlines() == ["Ana's twin", Containing("mediator"), "    I cannot have any peanut."]
+    assert str(ana).splitlines() == ["Ana's twin", Containing("Only the mediator"), "    I cannot have any peanut."]
 
 
 @pytest.mark.parametrize("seed", range(6))
@@ -89,7 +89,7 @@ def test_a_question_changes_no_result_but_an_unread_limit_is_shown_and_does() ->
         ana.learn("I like tea. That sauce put me in hospital.")
     decision = decide(DINNER, [ana])
     assert ana.unread == ["That sauce put me in hospital."]
-    assert str(ana) == Containing("limit:", "That sauce")
+    assert str(ana) == Containing("may hold a limit:", "That sauce")
     assert "**Provisional: pizza.**" in decision.record
     assert "hospital" not in str(decision)
 

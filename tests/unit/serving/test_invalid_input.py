@@ -82,7 +82,7 @@ def test_an_error_in_a_list_says_which_item() -> None:
 
 
 def test_the_library_says_what_an_id_is() -> None:
-    with pytest.raises(ValueError, match=r"^Check the person\..*an ID"), explain_bad_input():
+    with pytest.raises(ValueError, match=r"^Check the person\..*an ID, not a name"), explain_bad_input():
         Person(uid="Sam Lee", name="Sam")
 
 

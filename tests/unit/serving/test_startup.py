@@ -116,7 +116,7 @@ def test_a_proxy_that_dies_or_is_late_is_tried_again(monkeypatch: pytest.MonkeyP
 
 def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     deployed = script_serve(monkeypatch, [ActorDiedError() for _ in range(9)])
-    with pytest.raises(ServerFailed, match=r"proxy.*5 attempts"):
+    with pytest.raises(ServerFailed, match=r"proxy.* 5 attempts"):
         driver.deploy(Settings(), lambda _: "application", 8000)
     assert deployed == []
 

@@ -99,7 +99,7 @@ async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
 async def test_the_twin_quotes_once_what_the_mediator_reads_of_a_secret_limit(messages: list[str]) -> None:
     text = (await send(make_world(), *messages)).full_text
     [line] = (line for line in text.splitlines() if "mediator" in line)
-    assert line == Containing("mediator", "“I cannot have any peanut.”")
+    assert line == Containing("Only the mediator", "“I cannot have any peanut.”")
     assert text.count("I cannot have any peanut.") == 1
 
 
@@ -240,8 +240,7 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     model.script = ["[unknown] [translate]"]
     model.outcome = '{"reply": "Nicht geteilt."}'
     answers = await world.chat("ana", "Who voted for Exa?", asker="ben")
-    assert answers == [Containing("Nicht geteilt.\n\n", "not shared")]
-    assert "Exa" not in answers[0]
+    assert answers == ["Nicht geteilt.\n\nAna Sousa has not shared that."]
     assert "after the debate" not in model.prompts[-1]
     model.script = ["You did. [no statement]"]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")

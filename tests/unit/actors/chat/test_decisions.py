@@ -95,7 +95,7 @@ async def test_a_model_sees_what_holds_and_gets_an_earlier_plan_from_a_tool() ->
 
     heading, then = (item["result"] for item in read_items(model.prompts[-1]) if "result" in item)
     assert heading.startswith(f"The plan on {format_day(BETWEEN)}")
-    assert then.splitlines()[-1] == Containing("Chain link", "ended", format_day(LATE))
+    assert then.splitlines()[-1] == Containing("Chain link", "held then", "ended", format_day(LATE))
     assert [evidence.id for evidence in answer.evidence] == await find_evidence(world, "old", "new")
 
 

@@ -216,6 +216,7 @@ async def test_unusable_output_gives_a_notice_and_search_results(script: list[Sc
     reply = await LlmAnswerer(ScriptedModel(*script)).answer(request, discard_text)
     assert reply.kind == "unanswered"
     assert reply.receipts[0].kind == "failure"
+    assert "could not answer" in reply.receipts[0].text
     assert "The tent is green." in reply.receipts[1].text
     assert reply.evidence
 

@@ -131,7 +131,7 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
     count, group, mediator, nobody = answer.receipts[0].text.splitlines()
     assert count == "I have noted 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
-    assert mediator == Containing("mediator", ": “A boat is mine.”")
+    assert mediator == Containing("Only the mediator", ": “A boat is mine.”")
     assert mediator.count("“") == 1
     assert nobody == "I keep “Has a loan” to myself."
 

@@ -158,7 +158,7 @@ async def test_a_new_task_is_published_only_once_its_words_are_picked() -> None:
     chat = Chat(*script_task("add_task", "Add a task", label="Print: posters", due="2026-07-03"))
     chat.workspace.name_projects.return_value = {"club": "Club", "choir": "Choir"}
     offer = await send(chat.world, "Add a task to print posters by 3 July, before my operation.")
-    assert offer.full_text == Containing("All members", "“Print: posters”", "3 July 2026")
+    assert offer.full_text == Containing("All members", "your task", "“Print: posters”", " 3 July 2026")
     chat.workspace.add_task.assert_not_awaited()
 
     await send(chat.world, "2")

@@ -84,9 +84,7 @@ async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner(
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     assert await world.chat("ana", "What is waiting?") == ["Vote by Friday."]
     assert (await send(world, "What is waiting for me?")).quoted_rooms == {"dog": 7}
-    [refusal] = await world.chat("ana", "What is waiting?", asker="ben")
-    assert "not shared" in refusal
-    assert "Friday" not in refusal
+    assert await world.chat("ana", "What is waiting?", asker="ben") == ["Ana Sousa has not shared that."]
 
 
 async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room() -> None:
