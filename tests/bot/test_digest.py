@@ -36,7 +36,7 @@ def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club
     assert not any(thing in ana.dump(group) + ben.dump(of_ben) for thing in ("folder", "logo"))
 
     backdate_decisions(club.server, [project])
-    digest = see(ben, of_ben, "settled: 2", "All fine")
+    digest = see(ben, of_ben, "settled: 2 small", "All fine")
     assert all(words in digest.text for words in ("We rename the folder.", "We rename the logo."))
     ben.tap(digest, "1: Ask me about such things")
     be_told(ben, of_ben, "Your twin has your answer")

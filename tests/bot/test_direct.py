@@ -196,7 +196,7 @@ def test_lines_beside_a_private_question_are_unspoken_until_one_button_sends_the
     assert "“What shall we do?”" in receipt.text
     assert receipt.buttons == ("Send it as my answer",)
     chat.ben.tap(receipt, "Send it as my answer")
-    chat.see("answer. The mediator")
+    chat.see("have your answer. The mediator")
     chat.write("I hate driving this lot.")
     read = chat.hold_pass()
     assert [line for line in (VAN, "But only on Friday.", "I hate driving this lot.") if line not in read] == []

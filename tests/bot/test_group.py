@@ -138,7 +138,7 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
     ana.say(group, "/close", proposal.id)
     see(ana, group, "Decided: Karaoke")
     ana.edit(group, question, "/decide Bowling or karaoke on Sunday?")
-    see(ana, of_ana, "question is closed")
+    see(ana, of_ana, "closed, so nothing")
     assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
 
     ana.say(group, "/cancel", proposal.id)

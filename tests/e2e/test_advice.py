@@ -101,7 +101,7 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(
     assert possible == ["Pronouns", "Hobbies", "Halloumi", "Algarve", "Ben does the logo"]
     assert "peanut" in ideas["Peanut skewers"].obstacles[0]
     assert "6 hours" in ideas["Ana does all"].obstacles[0]
-    assert all(words in ideas["Tyrol"].summary for words in ("ruled out", "calendar"))
+    assert ideas["Tyrol"].summary == "Tyrol: ruled out. Your calendar has something then. Tyrol.", "and not what"
     prompts = " ".join(llm.list_prompts("Ideas"))
     assert all(words in prompts for words in (NOTE, "lettering", '11 July 2026 to Friday 17 July 2026":"free"'))
     assert "Ben: 2026-" in prompts, "a member's words come with their day"

@@ -124,7 +124,8 @@ def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: 
 def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEndpoint, club: Club) -> None:
     room = ask(club, "Advertise a cruise.")
     report = club.planner.get_room(room)
-    assert (report.answer, ["cruises" in said.text for said in report.objections]) == ("stop", [True])
+    assert report.answer == "stop"
+    assert [said.text for said in report.objections] == ["I object. I strongly dislike cruises."]
     assert report.advice.startswith("A twin is against it,")
     calls = count_calls(llm, "Advertise a cruise.")
     assert (calls.pop("ReadProposal"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])

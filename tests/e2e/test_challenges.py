@@ -126,5 +126,5 @@ def test_a_poll_that_follows_a_challenge_offers_to_keep_the_lines_only_once(team
 
     poll = team["ana"].api.wait_for_result(team["ana"].api.follow_with_poll(room).room_id).poll
     assert [row.option.label for listed in poll.lists for row in listed.rows] == [KEEP_AS_IT_IS]
-    assert KEEP_AS_IT_IS in poll.ends_heading
+    assert f"but “{KEEP_AS_IT_IS}” would replace" in poll.ends_heading
     assert poll.lists[0].takes_ideas

@@ -21,7 +21,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     client.wait_for_result(room)
     wait_for(lambda: "Dinner" in read_tool(client, jonas, "list_waiting"), "the inbox has the room")
     explained = read_tool(client, ines, "explain_decision")
-    assert re.search(r"satay.*ruled out.*Allergic", explained)
+    assert re.search(r"satay\W+ruled out\W+Allergic to peanut", explained)
     assert "raw fish" not in explained
     assert "no such question" in read_tool(client, outsider, "explain_decision", room=room)
 

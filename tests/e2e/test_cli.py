@@ -77,7 +77,7 @@ def test_a_debate_is_shown_and_answered(
     parley(f"object {finn} {room} 'Noon is too early.' --private --veto")
     shown = parley(f"show {room}", with_notes=True)
     assert "Finn:\n  I will fetch it." in shown
-    assert "not possible" in shown
+    assert "is not possible for somebody" in shown
     assert "too early" not in shown
 
     assert "Proposal 2: Pizza at one" in parley(f"propose {room}")
@@ -162,7 +162,7 @@ def test_the_plan_is_read_marked_and_changed(parley: Parley, client: ApiClient, 
     [raffle] = re.findall(r"(\w+)  A raffle", parley("plan fete"))
     poll = json.loads(parley(f"decide 'Tombola or bingo?' --project fete --poll --ends {raffle} --json"))["room_id"]
     for command in (f"show {poll}", f"ballot {uma} {poll}"):
-        assert re.search(f"{KEEP_AS_IT_IS}.*replace\n- A raffle.*The fete", parley(command))
+        assert re.search(f"but “{KEEP_AS_IT_IS}.*replace\n- A raffle.*The fete", parley(command))
     changed = parley(f"proposal submit fete 'A quiz' --item 'A quiz' --ends {raffle}", with_notes=True)
     assert "This ends\n- A raffle" in changed
     [room] = re.findall(r"#/rooms/(\w+)", changed)

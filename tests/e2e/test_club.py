@@ -42,7 +42,7 @@ def test_removing_a_member_with_their_vetoes_leaves_what_they_asked_for(club: Cl
     club["ana"].http.delete(f"{club.path}/members/{club.uid('cem')}", params={"discard": True}).raise_for_status()
     club.operator.wait_for_jobs()
     *kept, ownerless = club.list_holding()
-    assert (kept, ownerless.startswith(tickets)) == (agreed, True)
+    assert (kept, ownerless.startswith(tickets), "no owner" in ownerless) == (agreed, True, True)
     assert [task.owner for task in club.plan.tasks if task.label == "tickets"] == [None]
 
 

@@ -199,4 +199,4 @@ def test_a_yes_that_is_reconsidered_is_not_kept_by_a_no(client: ApiClient) -> No
     poll = wait_for_count(client, second)["poll"]
     [listed] = poll["lists"]
     assert listed["takes_ideas"]
-    assert KEEP_AS_IT_IS in poll["ends_heading"]
+    assert f"but “{KEEP_AS_IT_IS}” would replace" in poll["ends_heading"]

@@ -111,7 +111,7 @@ def test_a_twin_that_turns_against_a_proposal_says_why_and_offers_a_comment(cook
 
     told = cooks.use("ben", "explain_decision", room=room)["text"]
     assert "quokka kitchen" in told
-    assert all(words in told for words in ("would object", "Hates stew"))
+    assert all(words in told for words in ("would object", "Against it: Hates stew"))
     offered = cooks.use("ben", "offer_comment", room=room, text="No zqxoffered stew, please.")["group_question"]
     assert (offered["room"], offered["question"]) == (room, "No zqxoffered stew, please.")
     assert "zqxoffered" not in str(cooks.read(room)), "only its person sends it"

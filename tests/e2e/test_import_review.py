@@ -81,7 +81,7 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     client.wait_for_upload(upload.upload_id)
     review = client.api.get_upload(upload.upload_id, review=True).review
     [group] = review.authorship
-    assert "2 passages by Skipper" in group.description
+    assert "your words: 2 passages by Skipper." in group.description
     assert not group.needs_answer
     assert review.replaced == []
     assert client.list_preferences(uid) == ["like sailing"]

@@ -72,7 +72,7 @@ def test_an_overdue_task_stays_in_the_news_after_its_question_is_dismissed(choir
 
     choir["ben"].api.put_person(ben, name="Ben", timezone="UTC")
     question = wait_for_question(choir)
-    assert "Book the hall" in question.text
+    assert "become of “Book the hall”" in question.text
     assert open_chat(choir, "ana").question is None
     assert_problem(choir["ana"].http.post(f"/twin/{choir.uid('ana')}/opening/{question.id}"), 404)
 
@@ -80,7 +80,7 @@ def test_an_overdue_task_stays_in_the_news_after_its_question_is_dismissed(choir
     choir["ana"].api.put_project(choir.id, title="Larks", members=[choir.uid("ana"), ben])
     opening = open_chat(choir)
     assert opening.question is None
-    assert all(words in opening.news[0].label for words in ("Book the hall", "overdue"))
+    assert all(words in opening.news[0].label for words in ("Your task “Book the hall”", "overdue"))
     assert choir["ben"].api.list_sessions(ben) == []
 
 

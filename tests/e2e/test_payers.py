@@ -103,7 +103,7 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
     people["ben"].http.delete("/people/ben").raise_for_status()
     health = people["ana"].api.get_health()
     assert (health.status, health.llm_budget) == ("degraded", "spent")
-    assert all(words in health.llm_budget_notice for words in ("server's", "00:00 UTC"))
+    assert all(words in health.llm_budget_notice for words in ("server's", "budget is spent", "00:00 UTC"))
     answer = people["ana"].ask("ana", "Is there anything you can't eat?")
     assert answer["kind"] == "unanswered"
     assert "The server's daily" in answer["receipts"][0]["text"]

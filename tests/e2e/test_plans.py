@@ -21,6 +21,7 @@ from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient
 
 KNOWN = {"helen": [PEANUT_ALLERGY], "sam": [like("cruises", -1), like("hiking")]}
+OBJECTION = "I object. I strongly dislike cruises."
 CRUISE = {"title": "A cruise", "text": "- Satay with peanuts"}
 HIKE = {"title": "Hiking", "text": "- Soup"}
 
@@ -65,7 +66,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     assert review.proposal.decision == "- Satay with peanuts\n- Book it (done by Sam, 2 hours)"
     assert review.proposal.fact_lines == ["Trip: 90 EUR per person"]
     assert [(line.text, line.kind) for line in review.impossible] == [("- Satay with peanuts", "food")]
-    assert [(said.speaker, "cruises" in said.text) for said in review.objections] == [("Sam's twin", True)]
+    assert [(said.speaker, said.text) for said in review.objections] == [("Sam's twin", OBJECTION)]
     assert llm.list_prompts("QuestionOutput") == []
     with ApiClient.at(server.url, issue_local_token(server.state, sam)).api as member:
         assert member.get_room(room).impossible == []
@@ -81,7 +82,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
         api.agree(room, person, proposal=revised.proposal.id)
     closed = api.get_room(room, wait_s=50)
     assert (closed.status, closed.outcome, closed.winner) == ("closed", "decided", "Hiking")
-    assert all(words in closed.result for words in ("Hiking", "2 of 2", "in person"))
+    assert closed.result == "Hiking. 2 of 2 agreed to this wording in person.", "a planner learns no more"
     with pytest.raises(Problem, match="final"):
         api.revise_plan(room, **CRUISE)
 

@@ -518,7 +518,7 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(keyless_server: Runnin
 
         texts = [club.read_everything([room])]
         texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
-        assert all(words in texts[1] for words in ("is secret", "1 more"))
+        assert all(words in texts[1] for words in ("is secret", "for 1 more"))
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())

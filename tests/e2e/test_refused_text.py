@@ -90,7 +90,7 @@ def test_its_author_is_told_and_can_have_it_read_again(team: Team, llm: Scripted
     client = team.client
     client.upload(team.ana, {"Diary.md": TEXT})
     [question] = [question for question in client.api.list_questions(team.ana) if question.kind == "limits"]
-    assert "Diary.md" in question.text
+    assert all(words in question.text for words in ("could not read", "Diary.md"))
 
     llm.refused = None
     client.api.answer_question(team.ana, question=question.id, answer="try again")

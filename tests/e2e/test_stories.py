@@ -35,13 +35,13 @@ def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barb
     printed = barbecue[1]
     assert printed.count("asks in private") == 1
     assert re.search("asks in private.{,80}“20 June”.{,40}“Maybe a day trip to Sintra", printed)
-    assert "alternative to 20 June" in printed
+    assert "No alternative to 20 June" in printed
     assert "a limit may be missing" not in printed
 
 
 def test_the_barbecue_says_what_is_best_and_what_is_ruled_out(barbecue: tuple[RoomState, str]) -> None:
     assert "Best guess: 20 June · Grilled halloumi." in barbecue[1]
-    assert "Grilled halloumi: Ana and Chloe" in barbecue[1]
+    assert "Grilled halloumi: Ana and Chloe like it." in barbecue[1]
     assert "- Ruled out: 6 June, 13 June, pork ribs and chicken satay with peanut sauce." in barbecue[1]
 
 

@@ -37,7 +37,7 @@ def test_a_person_connects_and_revokes_agents(shared: RunningServer, agent: http
     tab.page.goto(issue_sign_in_link(Settings(state=shared.state), shared.url, "ana"))
     tab.press("Continue as Ana")
 
-    tab.expect_text("“Coder”")
+    tab.expect_text("calls itself “Coder”")
     tab.expect_text("at agent.example")
     tab.press("Refuse")
     tab.page.wait_for_url(f"{CALLBACK}?error=access_denied&state=s")

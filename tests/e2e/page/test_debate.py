@@ -131,7 +131,7 @@ def test_a_whole_negotiation_on_a_phone(
     expect(messages.filter(has_text="Deleting needs a deadline.")).to_contain_class("beneath")
     tab.unfold("More")
     tab.press("Debate again")  # Otherwise the room would pause first.
-    expect(tab.record).to_contain_text("changed since")
+    expect(tab.record).to_contain_text("since you answered")
     expect(tab.record.get_by_role("insertion")).to_have_text("Selfies are deleted within 24 hours.")
     tab.check_layout("asked-again")
     tab.press("Agree")
@@ -255,7 +255,7 @@ def test_a_twin_against_offers_its_objection_in_private(
     expect(tab.record).to_contain_text("nothing is adopted")
 
     tab.continue_as(emil, f"rooms/{room}")
-    expect(tab.record).to_contain_text("not possible for somebody")
+    expect(tab.record).to_contain_text("is not possible for somebody")
     expect(tab.page.get_by_role("main")).not_to_contain_text("sing")
     tab.check_layout("vetoed")
     tab.press("Leave it to my twin")
@@ -383,7 +383,7 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     room = tab.last_segment
     tab.check_layout("no-proposal")
     tab.press("Close the question")
-    tab.expect_text("nothing is decided")
+    tab.expect_text("without a proposal, nothing")
     tab.check_layout("closing-undecided")
 
     tab.continue_as(gil, f"rooms/{room}")

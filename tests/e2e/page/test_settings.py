@@ -17,7 +17,7 @@ def open_as(tab: Tab, url: str, uid: str) -> None:
 def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
     keyless_client.upload(uid := keyless_client.create_person("operating"), {"notes.md": OPERA})
     open_as(tab, keyless_server.url, uid)
-    tab.expect_text("Offline mode")
+    tab.expect_text("Offline mode: no LLM")
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
     expect(tab.page.get_by_label("Model name")).to_have_value("google:gemini-4-neon")
@@ -51,7 +51,7 @@ def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_cli
             tab.follow("Settings")
             tab.press("Disconnect")
             tab.press("Go offline")
-            tab.expect_text("Offline mode")
+            tab.expect_text("Offline mode: no LLM")
         finally:
             keyless_client.api.change_settings(llm=None)
 
