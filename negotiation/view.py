@@ -158,7 +158,7 @@ class RoomState(_Shown):
     title: str = Field(description="A short name for the room.")
     question: str
     status: RoomStatus
-    is_final: bool = Field(description="It has adopted something or settles a challenge: no reopening or cancelling.")
+    is_final: bool = Field(description="It has adopted something or decides a challenge: no reopening or cancelling.")
     phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord

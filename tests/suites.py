@@ -51,5 +51,7 @@ def _is_slow_by_folder(item: pytest.Function) -> bool:
 @pytest.hookimpl(tryfirst=True)  # before `-m`
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
     for item in items:
+        if item.get_closest_marker("core") and item.nodeid.startswith("tests/unit/"):
+            raise pytest.UsageError(f"{item.nodeid} would never run, because `make test-core` collects no unit tests")
         if _is_slow_by_folder(item) and not item.get_closest_marker("core"):
             item.add_marker(pytest.mark.slow)

@@ -94,7 +94,7 @@ class JournalRewrite(EventRewrite):
         return await cursor.fetchall()
 
     async def _execute(self, name: str, parameters: dict[str, object]) -> AsyncCursor[tuple[Any, ...]]:
-        """Execute a named statement without preparing it, since a plan for ten IDs does not suit 100,000."""
+        """Execute a named statement without preparing it, since a query plan for ten IDs does not suit 100,000."""
         values = {"transaction_id": self.transaction_id, **parameters}
         return await self._connection.execute(STATEMENTS[name], values, prepare=False)
 

@@ -127,18 +127,18 @@ def _join_tasks(lists: Sequence[OptionList]) -> list[OptionList]:
 def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOutline:
     """Replace the topics with the planner's lists. Options keep what the question lists about them."""
     listed = [item for topic in outline.topics for item in topic.items]
-    plans = [topic.name for topic in outline.topics if topic.kind == "yes_no"]
+    motions = [topic.name for topic in outline.topics if topic.kind == "yes_no"]
     topics = [_make_given_topic(given, listed) for given in request.lists]
     if len(topics) == 1 and topics[0].kind == "yes_no":
-        if len(plans) != 1:
+        if len(motions) != 1:
             return QuestionOutline(topics=[TopicOutline(max(request.question, topics[0].name, key=len), "yes_no")])
-        topics[0].name = max(plans.pop(), topics[0].name, key=len)
+        topics[0].name = max(motions.pop(), topics[0].name, key=len)
 
     tasks = [topic.name for topic in outline.topics if topic.kind == "task"]
     labels = [item.label for topic in topics for item in topic.items]
     restrictions = [text for text in outline.unclear if search(_RESTRICTS, text)]
     unclear = [text for text in restrictions if not any(label in text for label in labels)]
-    headings = outline.headings + (plans + tasks if len(topics) == 1 else [])
+    headings = outline.headings + (motions + tasks if len(topics) == 1 else [])
     return QuestionOutline(topics, headings, outline.background, outline.remarks, unclear, outline.title)
 
 
@@ -200,8 +200,8 @@ class _ListBuilder:
         if topic.kind in ("task", "tasks"):
             return self._build_tasks(topic)
         if topic.kind == "yes_no":
-            (plan,) = self._make_options([ListItem(topic.name)], decides_time=True)
-            return make_motion(topic.name, plan.facts)
+            (motion,) = self._make_options([ListItem(topic.name)], decides_time=True)
+            return make_motion(topic.name, motion.facts)
         if topic.kind == "time" and not topic.items:
             window = find_window(topic.name, self._context, self._request.today)
             return OptionList(
@@ -261,8 +261,8 @@ class _ListBuilder:
             if topic.kind == "time" or listed.kind == "times":
                 yield from find_unread_times(listed.options, self._context_parts, today)
                 yield from (option.label for option in listed.options if not option.facts.meetings)
-            plans = [make_option(topic.name, listed.options[0].facts)] if listed.is_motion else listed.options
-            yield from find_unread_lengths(plans, today)
+            timed = [make_option(topic.name, listed.options[0].facts)] if listed.is_motion else listed.options
+            yield from find_unread_lengths(timed, today)
 
     def _get_name(self, topic: TopicOutline) -> str:
         """Return the name for a topic's list.

@@ -2550,7 +2550,7 @@ class RoomState(Model):
     question: str
     status: Literal["draft", "open", "closed", "cancelled"]
     is_final: bool
-    """It has adopted something or settles a challenge: no reopening or cancelling."""
+    """It has adopted something or decides a challenge: no reopening or cancelling."""
     phase: str
     """The progress of the count. `done`: all input is counted, even if it is open."""
     winner: str | None

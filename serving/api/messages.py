@@ -110,7 +110,7 @@ async def post_message(
 
     members = (await services.adapters.registry.get_project(id)).members
     if body.person is None and access.caller.person in members:
-        body = body.model_copy(update={"person": access.caller.person})
+        body = replace(body, person=access.caller.person)
     events = await _write_message(id, body, idempotency_key, services, access)
     stored = await services.adapters.journal.append(events, new_transaction())
     return (await _present_messages(id, select(stored, MessagePosted), services, access))[0]

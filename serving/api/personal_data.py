@@ -3,6 +3,7 @@
 import asyncio
 import tempfile
 from contextlib import ExitStack, suppress
+from copy import replace
 from typing import IO, Annotated
 
 from pydantic import Field
@@ -51,7 +52,7 @@ async def erase_person(services: Services, access: Access, uid: Uid) -> ErasureR
 
     await services.accounts.change(uid, AccountChange(suspended=True))
     receipt = await services.hosts.erase(target)
-    return receipt.model_copy(update={"removed": {}, "remains": []})
+    return replace(receipt, removed={}, remains=[])
 
 
 @route("DELETE /uploads/{id}", errors=[404])

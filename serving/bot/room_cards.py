@@ -62,7 +62,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         cards = {f"elsewhere {placeholder.fingerprint}": replace(placeholder, is_past=not is_news)}
     else:
         told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
-        state = state.model_copy(update={"conversation": told})
+        state = replace(state, conversation=told)
         card = await _build_group_card(bot, view, state)
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}

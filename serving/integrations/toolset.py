@@ -278,7 +278,7 @@ PLANNER_TOOLS = {
     "request_approval": AgentTool(
         approvals.request_approval,
         "adds",
-        "Ask before doing what a member might mind, unless the plan settles it. `go`: do it. `wait`: see `advice`, "
+        "Ask before doing what a member might mind, unless the plan answers it. `go`: do it. `wait`: see `advice`, "
         "then get_room. `stop`: drop or change it. Status `working`: repeat the call.",
         ["project", "intention", "diff", "idempotency_key"],
         reports.report_approval,

@@ -70,8 +70,7 @@ async def rebuild_projections(settings: Settings) -> int:
 
 async def fill_projections(settings: Settings) -> int:
     """Project the journal in this process, without a server, after a restore. Return the number of events."""
-    without_ray = settings.ray.model_copy(update={"address": "none"})
-    single_process = settings.model_copy(update={"ray": without_ray})
+    single_process = replace(settings, ray=replace(settings.ray, address="none"))
     adapters = await open_adapters(single_process)
     try:
         await adapters.leases.rewind("twin/")

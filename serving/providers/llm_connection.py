@@ -50,7 +50,7 @@ class LlmConnection(Value):
 
     def apply(self, environment: Settings) -> Settings:
         """Return settings that use this LLM."""
-        return environment.model_copy(update={"model": replace(environment.model, **self.model_dump())})
+        return replace(environment, model=replace(environment.model, **self.model_dump()))
 
 
 class ActiveLlm:

@@ -19,8 +19,8 @@ NOW = datetime(2026, 11, 20, tzinfo=UTC)
 SESAME = "Sesame closes my throat."
 SAILING = "I love sailing."
 NEW_DAY = f"## 2026-11-19\n\n{SAILING}\n\n"
-DAYS = [f"## {date(2026, 1, 1) + timedelta(day)}\n\nCafé, then {day} laps. It rained.\n\n" for day in range(30)]
-DAYS[22] += f"{SESAME}\n\n"
+DAYS = [f"## {date(2026, 1, 1) + timedelta(day)}\n\nCafé, then {day} laps. It rained.\n\n" for day in range(200)]
+DAYS[150] += f"{SESAME}\n\n"
 DIARY = "".join(DAYS)
 
 
@@ -59,10 +59,10 @@ class Document:
     [
         pytest.param(DIARY + NEW_DAY, {SESAME, SAILING}, id="appended"),
         pytest.param(NEW_DAY + DIARY, {SESAME, SAILING}, id="on top"),
-        pytest.param(DIARY.replace(DAYS[7], DAYS[7] + NEW_DAY), {SESAME, SAILING}, id="inserted"),
+        pytest.param(DIARY.replace(DAYS[40], DAYS[40] + NEW_DAY), {SESAME, SAILING}, id="inserted"),
         pytest.param(DIARY.replace(SESAME, SAILING), {SAILING}, id="edited"),
-        pytest.param(DIARY.replace(DAYS[7], ""), {SESAME}, id="another deleted"),
-        pytest.param(DIARY.replace(DAYS[22], ""), set(), id="deleted"),
+        pytest.param(DIARY.replace(DAYS[40], ""), {SESAME}, id="another deleted"),
+        pytest.param(DIARY.replace(DAYS[150], ""), set(), id="deleted"),
     ],
 )
 async def test_only_a_change_and_its_neighbours_are_sent(edited: str, quotes: set[str]) -> None:
@@ -81,7 +81,7 @@ async def test_a_changed_heading_has_its_section_read_again() -> None:
 
 async def test_an_allergy_that_was_listed_once_outlasts_one_of_its_two_places() -> None:
     diary = Document()
-    await diary.save(DIARY.replace(DAYS[7], f"{DAYS[7]}{SESAME}\n\n"))
+    await diary.save(DIARY.replace(DAYS[40], f"{DAYS[40]}{SESAME}\n\n"))
     assert await diary.save(DIARY) == {SESAME}
 
 
