@@ -65,7 +65,8 @@ async def commit_result(
 
     ledger = await journal.read_ledger()  # From here on, the journal refuses the closing if the plan changes.
     plan = ledger.read(now)
-    if ending.result.adopted and context and await context.is_outdated():
+    may_add_lines = ending.result.adopted or history.get_context().challenges
+    if may_add_lines and context and await context.is_outdated():
         raise RoundSuperseded
     if _has_lost_lines(history.get_config(), ending.result, plan):
         ending = RoundEnd(Result(outcome="outdated", turnout=ending.result.turnout), ending.closed_by)
@@ -107,7 +108,7 @@ def _build_plan_events(
 ) -> list[NewEvent]:
     """Build the ledger's entry for a closing, with its bookings. There are none if it leaves the plan as it is."""
     config = history.get_config(history.current)
-    amendment = build_amendment(config, ending, members, ledger.read(now), now)
+    amendment = build_amendment(history, ending, members, ledger.read(now), now)
     if amendment is None:
         return []
     checked = {

@@ -10,7 +10,7 @@ from negotiation.questions.checks import prepare_lists
 from negotiation.questions.interface import ParseRequest, QuestionParser
 from parley.options import Facts, OptionList
 from parley.rooms.config import RoomConfig
-from parley.rooms.requests import ListRequest
+from parley.rooms.requests import ListRequest, restate_list
 
 
 async def read_correction(
@@ -53,5 +53,7 @@ def _keep_unchanged(given: ListRequest, current: Sequence[OptionList]) -> ListRe
             option = replace(option, facts=Facts(**dict(facts)))
         options.append(option)
 
-    kept = listed.model_dump(exclude={"options"}) if listed else {}
+    kept = restate_list(listed).model_dump(exclude={"options"}) if listed else {}
+    if listed and listed.changes:
+        kept["changes"] = [option.to_option().label for option in options if option.to_option().label in listed.changes]
     return ListRequest(options=tuple(options), **kept | given.model_dump(exclude={"options"}, exclude_none=True))

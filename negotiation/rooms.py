@@ -23,7 +23,7 @@ from functools import partial
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
 from negotiation.debate.commands import Object
-from negotiation.debate.feedback import check_prediction
+from negotiation.debate.feedback import check_prediction, note_refusal
 from negotiation.plan.challenges import build_challenge
 from negotiation.poll.feedback import find_feedback
 from negotiation.room_state.inputs import RoomInput
@@ -42,7 +42,16 @@ from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Agreed, GuessAnswered, Left, Objected, ProposalSubmitted, Removed, Submission
+from parley.rooms.submissions import (
+    Agreed,
+    GuessAnswered,
+    Left,
+    LeftToTwin,
+    Objected,
+    ProposalSubmitted,
+    Removed,
+    Submission,
+)
 
 log = logging.getLogger(__name__)
 
@@ -338,11 +347,18 @@ class Rooms:
         The twin learns the person's preferences from these events. The list is empty if `Rooms` has no `learner`, or
         the input teaches nothing. No twin and no LLM is called.
         """
-        if isinstance(given.submission, Agreed | Objected | GuessAnswered):
-            feedback = check_prediction(history, given.submission)
+        answer = given.submission
+        if isinstance(answer, Agreed | Objected | GuessAnswered):
+            found = [check_prediction(history, answer)]
         else:
-            feedback = find_feedback(history, given.submission, given.why if isinstance(given, VoteInput) else "")
-        return await self._learner.build_events(feedback) if self._learner and feedback else []
+            found = [find_feedback(history, answer, given.why if isinstance(given, VoteInput) else "")]
+        if isinstance(answer, Agreed | Objected | LeftToTwin):
+            found.append(note_refusal(history, answer))
+
+        events: list[NewEvent] = []
+        for feedback in filter(None, found):
+            events += await self._learner.build_events(feedback) if self._learner else []
+        return events
 
     async def _append(self, events: Sequence[NewEvent]) -> list[StoredEvent]:
         """Append events to the journal in a new transaction, and return them as stored."""

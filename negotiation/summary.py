@@ -90,7 +90,7 @@ def count_answers(history: RoomHistory) -> Turnout | None:
     if not config.has_debate:
         return get_turnout(history)
 
-    if history.status in ("closed", "cancelled"):  # Beside the agreements, it would tell how many have objected.
+    if history.status in ("closed", "cancelled"):  # The record has the one number that a decision gives.
         return None
 
     counted = history.last_count.result and history.last_count.result.turnout

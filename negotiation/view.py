@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.schedule import announce_next_pass
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
 from negotiation.own_view import OwnView
@@ -54,7 +54,7 @@ from parley.rooms.public import (
     RoundFrame,
     SubmissionFrame,
 )
-from parley.rooms.public_debate import EndedLine, PublicDebate
+from parley.rooms.public_debate import Approval, EndedLine, PublicDebate
 from parley.rooms.public_poll import PublicPoll
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
@@ -108,7 +108,7 @@ class RoomProgress(_Shown):
     next_pass_at: datetime | None = Field(default=None, description="When the twins will debate what is new.")
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
-    rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
+    rounds: list[RoundSummary] = Field(description="The results so far, oldest first. Of a debate, its closings.")
 
 
 class RoomPeople(_Shown):
@@ -163,6 +163,7 @@ class RoomState(_Shown):
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord
     debate: PublicDebate | None = Field(description="The proposal and how it stands. Null in a poll.")
+    approval: Approval | None = Field(default=None, description="If it is a request for approval. Not with `as_of`.")
     poll: PublicPoll | None = Field(description="The options and how they fare. Null in a debate.")
     result: PublicResult | None
     conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
@@ -177,7 +178,7 @@ class RoomState(_Shown):
 class RoomView:
     """One room as one reader may see it.
 
-    The events and the state behind it hold every verdict and every hidden word, so it hands out neither.
+    The events and the state behind it hold every verdict and every hidden word, so its reader gets neither.
     """
 
     def __init__(self, events: Sequence[StoredEvent], reader: Reader | None = None) -> None:
@@ -256,6 +257,11 @@ class RoomView:
         return count_answers(self._history)
 
     @property
+    def debate(self) -> Debate:
+        """Its debate with all that is sealed, for the server's checks."""
+        return Debate(self._history)
+
+    @property
     def own(self) -> OwnView:
         """What the room holds of the reader's own: their verdicts, questions and messages."""
         return OwnView(self._history, self.reader)
@@ -325,7 +331,7 @@ class RoomView:
         hidden = self._history.list_hidden_questions()
         own = [asked for asked in result.questions if asked.person == self.reader.person and asked.id not in hidden]
         public = PublicResult(
-            round=round.number,
+            round=round.number if self._shows_round(round) else 0,
             outcome=result.outcome,
             winner=result.winner,
             adopted=result.adopted,
@@ -370,7 +376,7 @@ class RoomView:
         return poll.find_response(self.reader.person or ""), poll.is_asked_again(self.reader.person or "")
 
     def _view_debate(self, timezone: str | None) -> DebateView:
-        return DebateView(Debate(self._history), self.reader, timezone)
+        return DebateView(self.debate, self.reader, timezone)
 
     def build_state(self, timezone: str | None = None, named: Sequence[EndedLine] = ()) -> RoomState:
         """Return the room in its API form, with its last result, as far as the reader may see it.
@@ -417,7 +423,7 @@ class RoomView:
                 turnout=count_answers(history),
                 waiting_for=history.waiting_for,
                 is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
-                next_pass_at=find_next_pass(Debate(history)) if debate else None,
+                next_pass_at=announce_next_pass(self.debate, self.reader.person) if debate else None,
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),
@@ -485,21 +491,26 @@ class RoomView:
     def _is_observable(self, stored: StoredEvent) -> bool:
         """Return whether readers may know that this event happened.
 
-        They may know of the opening, submissions, rounds, actions and the closing and, unless the poll is
-        secret, of interim results and failures. Of verdicts and private submissions, such as answers
-        and profile changes, they notice only that the room counts again.
+        They may know of the opening, public submissions, actions and the closing. Of verdicts and private submissions,
+        such as answers and profile changes, they notice only that a poll counts again, and in a debate nothing.
         """
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
                 return False
             case Submitted(submission=Objected() | WordsConfided() | PauseEnded()):
                 return False
-            case RoomOpened() | Submitted() | RoundStarted() | ActionRecorded():
+            case RoomOpened() | Submitted() | ActionRecorded():
                 return True
-            case ResultReached(closed_by=None) | RoundFailed():
+            case RoundStarted():
+                return not self.opening.has_debate
+            case RoundFailed():
                 return not self._history.is_secret
             case event:
-                return isinstance(event, ResultReached)
+                return isinstance(event, ResultReached) and self._shows_round(self._history.find_round(stored.version))
+
+    def _shows_round(self, round: Round) -> bool:
+        """Return whether readers may know of a round with a result. In a debate, a private objection starts one too."""
+        return bool(round.closed_by) or not (self._history.is_secret or self.opening.has_debate)
 
     @cached_property
     def _posted(self) -> dict[int, Contribution[Message]]:
@@ -523,9 +534,9 @@ class RoomView:
         return {message.id: message for message in self._shown.list_messages()}
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
-        """Yield the outcome of each finished count, oldest first, except for those that a secret poll withholds."""
+        """Yield the outcome of each finished count, oldest first, as far as readers may know of it."""
         for round in self._history.rounds:
-            if round.result_event is None or self._history.is_withheld(round):
+            if round.result_event is None or not self._shows_round(round):
                 continue
             result = round.result_event.event.result
             winner = self._show_winner(result)

@@ -35,6 +35,8 @@ TOPICS: tuple[Topic, ...] = ("food", "place")
 PriceUnit = Literal["person", "household", "group", "night", "day", "hour", "week", "month", "year"]
 """What an amount pays for. `person`, `household` and `group` are for the whole occasion; the periods are per person."""
 
+PAID_ONCE: tuple[PriceUnit, ...] = ("person", "household", "group")
+
 DietName = Literal["vegetarian", "vegan", "pescatarian", "halal", "kosher", "gluten_free", "dairy_free", "alcohol_free"]
 
 AccessFeature = Literal["step_free", "limited_walking", "hearing", "vision", "quiet", "assistance_animal"]

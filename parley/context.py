@@ -1,34 +1,58 @@
 """Project context: the budgets that code enforces, and the prose that the mediator and the twins read."""
 
 from collections.abc import Collection
+from datetime import date
 from decimal import Decimal
-from typing import Literal
+from typing import Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
-from parley.attributes import Phrase, Price
+from parley.attributes import PAID_ONCE, Phrase, Price
 from parley.records import Value
+
+BudgetPeriod = Literal["decision", "week", "month", "year", "total"]
+
+_CALENDAR_PERIODS = ("week", "month", "year")
+_PERIOD_WORDS = {"decision": "for each decision", "total": "in total"}
 
 
 class ProjectBudget(Value):
-    """The most that one decision may cost: for the whole group, unless `limit.per` says otherwise.
+    """The most that the project's decisions may cost: for the whole group, unless `limit.per` says otherwise.
 
-    A limit per week, month or year is for each member, and also counts the plan's recurring costs.
+    A `limit` per week, month or year is for each member, and that is its `period`.
     """
 
     type: Literal["budget"] = "budget"
     limit: Price
+    period: BudgetPeriod = Field(
+        default="decision",
+        description="For each `decision` alone, or for all costs of the plan: in a calendar `week`, `month` or `year`, "
+        "or in `total`.",
+    )
     topic: Phrase | None = Field(
         default=None, description='What it is for, such as "hotel". Only an LLM applies such a budget.'
     )
 
+    @model_validator(mode="after")
+    def _check_period(self) -> Self:
+        """Reject a limit per unit of time that is also for another period."""
+        if self.period not in ("decision", self.limit.per) and self.limit.per not in (None, *PAID_ONCE):
+            raise ValueError(f"a limit per {self.limit.per} cannot be for a `period` too")
+        return self
+
+    @property
+    def counted_period(self) -> BudgetPeriod:
+        """Its `period`, which its limit may imply."""
+        return self.limit.per if self.limit.per in _CALENDAR_PERIODS else self.period
+
     def describe(self) -> str:
-        """Put it into words, such as "Budget for hotel: at most 90 EUR per night"."""
+        """Put it into words, such as "Budget for hotel: at most 90 EUR per night for each decision"."""
         limit = self.limit
         topic = f" for {self.topic}" if self.topic else ""
-        unit = "in total" if limit.per == "group" else limit.per and f"per {limit.per}"
-        price = " ".join(filter(None, (f"{limit.amount.normalize():f}", limit.currency, unit)))
-        return f"Budget{topic}: at most {price}"
+        payer = "person" if limit.per in _CALENDAR_PERIODS else limit.per or "group"
+        period = _PERIOD_WORDS.get(self.counted_period, f"each {self.counted_period}")
+        words = (f"{limit.amount.normalize():f}", limit.currency, "" if payer == "group" else f"per {payer}", period)
+        return f"Budget{topic}: at most {' '.join(filter(None, words))}"
 
 
 class ContextCitation(Value):
@@ -50,11 +74,16 @@ class CitedBudget(ContextCitation):
     """A budget that applies to every question of its project, with the words of its entry.
 
     Attributes:
-        spent: What the plan's recurring costs take of a limit per week, month or year, by the ID of their line.
+        period: The `ProjectBudget.counted_period`.
+        spent: What the plan's costs take of the limit in every period, by the ID of their line.
+        spent_in: What they take in one period alone, by the day on which that begins. It has the present period, and
+            none before.
     """
 
     limit: Price
+    period: BudgetPeriod = Field(default="decision", exclude_if=lambda period: period == "decision")
     spent: dict[str, Decimal] = Field(default_factory=dict, exclude_if=lambda spent: not spent)
+    spent_in: dict[date, dict[str, Decimal]] = Field(default_factory=dict, exclude_if=lambda spent: not spent)
 
 
 class ProjectContext(Value):
@@ -79,6 +108,7 @@ class BriefedDecision(Value):
         may_end: The room that reads it waits for people, and includes the remaining members who made it.
         is_new: It was made after that room opened, so the two may contradict each other.
         is_agreed_in_person: Somebody has agreed to it or accepted one of its tasks, so no twin settles its end.
+        version: The `PlanLine.version` of the latest change to its lines.
     """
 
     heading: str
@@ -86,6 +116,7 @@ class BriefedDecision(Value):
     may_end: bool = True
     is_new: bool = False
     is_agreed_in_person: bool = True
+    version: int = 0
 
     def describe(self) -> str:
         """Return it as plain text."""
@@ -121,6 +152,10 @@ class ProjectBriefing(Value):
     def lines(self) -> dict[str, str]:
         """The lines of all its `decisions` by ID, in order."""
         return {id: text for decision in self.decisions for id, text in decision.lines.items()}
+
+    def list_fixed(self) -> set[str]:
+        """Return the IDs of the lines that the room cannot end."""
+        return {id for decision in self.decisions if not decision.may_end for id in decision.lines}
 
     def quote_new_lines(self, ends: Collection[str]) -> list[str]:
         """Return the words of the lines that were decided while the room was open, except those that it `ends`."""

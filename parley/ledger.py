@@ -23,7 +23,7 @@ from parley.schedule import SERIES_HORIZON, Period
 LEDGER_EVENTS: tuple[type[LedgerEvent], ...] = get_args(LedgerEvent)
 
 _NEVER = datetime.max.replace(tzinfo=UTC)
-_MENU_LIFETIME = timedelta(weeks=1)
+_UNDATED_LIFETIME = timedelta(weeks=1)  # of a one-off change, or a menu without a meeting
 
 
 class Ledger:
@@ -151,6 +151,8 @@ class Ledger:
                 return [_hand_over(line, entry.member)]
             case "handed_back":
                 return [_hand_over(line, None)]
+            case "deleted":
+                return [replace(line, state="ended", left_at=at)]
             case "called_off":  # Several lines of a poll may state one meeting.
                 lines = [self._lines[other.id] for other in decision.lines]
                 return [_call_off(other, line, entry.day, decision, at) for other in lines if other.state == "holds"]
@@ -166,7 +168,7 @@ class Ledger:
         return lines
 
     def _date_occasions(self) -> dict[str, datetime]:
-        """Return by ID when each line of an occasion passes: with its own last meeting, or else with the occasion's."""
+        """Return by ID when lines pass: with their own last meeting, with their occasion's, or in a week."""
         by_occasion: defaultdict[str, list[PlanLine]] = defaultdict(list)
         for line in self._lines.values():
             by_occasion[self._occasions[line.room_id]].append(line)
@@ -174,8 +176,10 @@ class Ledger:
         passes_at = {}
         for lines in by_occasion.values():
             end = self._find_end(lines)
-            for line in lines:
-                if line.lifetime == "occasion" and line.state == "holds":
+            for line in (line for line in lines if line.state == "holds"):
+                if line.lifetime == "one_off":
+                    passes_at[line.id] = self._decisions[line.room_id].decided_at + _UNDATED_LIFETIME
+                elif line.lifetime == "occasion" or line.is_shift:
                     passes_at[line.id] = self._find_end([line]) if line.facts.meetings else end
         return passes_at
 
@@ -193,7 +197,7 @@ class Ledger:
                 zone = self._decisions[line.room_id].zone
                 ends += [meeting.find_end(zone) or _NEVER for meeting in line.facts.meetings]
 
-        menus = [self._decisions[line.room_id].decided_at + _MENU_LIFETIME for line in lines if line.facts.dishes]
+        menus = [self._decisions[line.room_id].decided_at + _UNDATED_LIFETIME for line in lines if line.facts.dishes]
         return max(ends or menus, default=_NEVER)
 
 

@@ -269,6 +269,8 @@ class Option(Value):
         for_occasion: In a resolution, the numbers of the points that expire once the resolution's meetings or meal are
             over, such as "Bring a towel".
         keeps_plan: True for the option "Keep it as it is", which code adds. Adopting it changes nothing.
+        is_intention: It is the resolution of a request for approval. Its `details` are plain text, and one point.
+        is_one_off: It approves a change that is made once, such as a fixed link, and sets no rule.
     """
 
     id: str
@@ -278,6 +280,8 @@ class Option(Value):
     stated_in: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
     for_occasion: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
     keeps_plan: bool = Field(default=False, exclude_if=lambda keeps: not keeps)
+    is_intention: bool = Field(default=False, exclude_if=lambda is_intention: not is_intention)
+    is_one_off: bool = Field(default=False, exclude_if=lambda is_one_off: not is_one_off)
 
     @property
     def label(self) -> str:
@@ -294,6 +298,11 @@ class Option(Value):
     def details(self) -> str:
         """The option's text after its first line, in Markdown. Empty if the text has only one line."""
         return self.text.partition("\n")[2].strip()
+
+    def with_ends(self, ends: Collection[str]) -> Option:
+        """Return a copy that ends other lines of the plan. It has another ID, so no agreement carries over to it."""
+        changed = make_option(self.text, self.facts, ends)
+        return replace(self, id=changed.id, ends=changed.ends)
 
     def list_lines(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
         """Return the non-blank lines of the option's text, followed by one line that describes each fact.
@@ -367,6 +376,8 @@ class OptionList(Value):
         takes_ideas: Twins and people may add options to the listed ones.
         is_lasting: The winning option, such as a rule or a name, stays in force after the poll's meetings are over.
         no_change: The label of the option that leaves things as they are, if the LLM that read the question found one.
+        changes: In a poll about lines of the plan, the labels of the options that the organiser has marked as a change.
+            None if they have marked nothing, and have left that to the LLM.
     """
 
     name: str = Field(min_length=1, max_length=200)
@@ -376,6 +387,7 @@ class OptionList(Value):
     takes_ideas: bool = False
     is_lasting: bool = Field(default=False, exclude_if=lambda lasts: not lasts)
     no_change: str = Field(default="", exclude_if=lambda label: not label)
+    changes: tuple[str, ...] | None = Field(default=None, exclude_if=lambda labels: labels is None)
 
     @property
     def is_open(self) -> bool:

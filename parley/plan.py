@@ -16,10 +16,13 @@ from parley.records import Value
 LineState = Literal["holds", "done", "past", "ended"]
 """All but the first are history: its task is `done`, its occasion is `past`, or it was `ended` or called off."""
 
-Lifetime = Literal["stands", "occasion", "task"]
-"""A line `stands` until a decision ends it, passes with its `occasion`, or is a `task`, which somebody finishes."""
+Lifetime = Literal["stands", "occasion", "task", "one_off"]
+"""A line `stands` until a decision ends it, passes with its `occasion`, or is a `task`, which somebody finishes.
 
-LineMark = Literal["done", "open", "moved", "taken", "handed_back", "called_off"]
+A `one_off` passes a week after its adoption: an approved change, or a part of an occasion whose day stayed open.
+"""
+
+LineMark = Literal["done", "open", "moved", "taken", "handed_back", "called_off", "deleted"]
 """What members can do to a line without a room. To accept a task is to take it, and to decline one to hand it back."""
 
 
@@ -36,7 +39,7 @@ class PlanLine(Value):
         absent: Whom its meetings and costs do not bind. Never published, as it could reveal a veto.
         done_through: For each finished turn of a repeating task, the last day that it covers.
         left_at: When it became history.
-        ended_by: The decision that ended it. None if it was called off.
+        ended_by: The decision that ended it. None if it was called off or deleted.
         version: The stream version of the ledger's entry that last changed it.
         changed_at: The time of that entry.
     """
@@ -71,9 +74,20 @@ class PlanLine(Value):
         """The last day of its task."""
         return self.task.days.end if self.task and self.task.days else None
 
+    @property
+    def is_shift(self) -> bool:
+        """Whether its task is done by attending its meetings, so that it passes with them."""
+        due = self.due or date.min
+        return bool(self.task) and any(meeting.repeats or due <= meeting.end.date() for meeting in self.facts.meetings)
+
+    @property
+    def can_end(self) -> bool:
+        """Whether a decision can end it. A one-off change that has passed can still be undone."""
+        return self.state == "holds" or (self.state == "past" and self.lifetime == "one_off")
+
     def is_overdue(self, today: date) -> bool:
         """Return whether it is an open task whose last day has passed. `today` is its owner's."""
-        return self.state == "holds" and self.due is not None and self.due < today
+        return self.state == "holds" and self.due is not None and self.due < today and not self.is_shift
 
     def is_turn_done(self, today: date) -> bool:
         """Return whether its task repeats, and the turn that `today` is in has been finished."""
@@ -91,6 +105,8 @@ class Decision(Value):
         room_id: It identifies the decision, also without a room.
         has_room: False if its room was deleted, or if it never had one.
         is_added: It is a member's own task, which no room has decided.
+        has_planner: A planner opened its room.
+        request: If it approves a request, the `ProposalSubmitted.fingerprint` of that.
         evidence_id: The journal ID by which it is cited.
         headline: That of a debate's resolution. It sums up all lines, so it is empty once any has been ended.
         is_firm: It is not provisional, a best guess, or drawn at random.
@@ -102,6 +118,7 @@ class Decision(Value):
             anything else, and before 0.7.0.
         settled: Those whose twins agreed for them. Never published.
         challengers: Who may challenge it, since they did not answer in person. Never published.
+        objectors: Who answered in person, and did not agree. Never published.
         challenged_in: The room in which it is being challenged.
         lines: Also those that are history.
     """
@@ -109,6 +126,8 @@ class Decision(Value):
     room_id: RoomId
     has_room: bool = True
     is_added: bool = False
+    has_planner: bool = Field(default=False, exclude_if=lambda has_planner: not has_planner)
+    request: str = Field(default="", exclude_if=lambda fingerprint: not fingerprint)
     evidence_id: str = ""
     title: str
     headline: str = ""
@@ -121,6 +140,7 @@ class Decision(Value):
     agreed: int | None = None
     settled: tuple[PersonId, ...] = ()
     challengers: tuple[PersonId, ...] = ()
+    objectors: tuple[PersonId, ...] = Field(default=(), exclude_if=lambda people: not people)
     challenged_in: RoomId | None = None
     lines: tuple[PlanLine, ...]
 
@@ -131,13 +151,18 @@ class Decision(Value):
 
     @property
     def is_settled_by_twins(self) -> bool:
-        """Whether nobody was asked, since all twins agreed for their people."""
+        """Whether all twins agreed for their people, and none of those did in person."""
         return bool(self.settled) and set(self.settled) == set(self.makers) and not self.agreed
 
     @property
     def is_agreed_in_person(self) -> bool:
         """Whether somebody may have agreed to it in person, or has accepted one of its tasks."""
         return self.agreed != 0 or any(line.owner and not line.is_offered for line in self.lines)
+
+    def list_agreed(self) -> list[str]:
+        """Return who agreed to a debate's decision in person. Before 0.8, that is known only if nobody objected."""
+        agreed = [person for person in self.makers if person not in (*self.challengers, *self.objectors)]
+        return agreed if len(agreed) == self.agreed else []
 
     def describe_backing(self) -> str:
         """Say how many agreed to a debate's decision in person, or that twins alone settled it. Otherwise return ""."""
@@ -149,6 +174,11 @@ class Decision(Value):
     def holding(self) -> list[PlanLine]:
         """Its lines that hold."""
         return [line for line in self.lines if line.state == "holds"]
+
+    @property
+    def endable(self) -> list[PlanLine]:
+        """Its lines that a challenge would end."""
+        return [line for line in self.lines if line.can_end]
 
     def select_facts(self, line: PlanLine, person: str) -> Facts:
         """Return what one of its lines asks of a person: one who made it, or who has taken its task since."""
@@ -192,13 +222,21 @@ class ProjectPlan(Value):
         """All lines by ID, also those that are history."""
         return {line.id: line for decision in self.decisions for line in decision.lines}
 
+    @cached_property
+    def _by_room(self) -> Mapping[str, Decision]:
+        return {decision.room_id: decision for decision in self.decisions}
+
     def find_decision(self, room: str) -> Decision | None:
         """Return the decision of the room with this ID, or None if that has added no line."""
-        return next((decision for decision in self.decisions if decision.room_id == room), None)
+        return self._by_room.get(room)
 
     def get_decision(self, line: PlanLine) -> Decision:
         """Return the decision that a line belongs to."""
-        return next(decision for decision in self.decisions if decision.room_id == line.room_id)
+        return self._by_room[line.room_id]
+
+    def list_ended_by(self, room: str) -> list[PlanLine]:
+        """Return the lines that the room with this ID has ended."""
+        return [line for line in self.lines.values() if line.ended_by == room]
 
     def list_tasks(self) -> list[PlanLine]:
         """Return the open tasks, the one that is due first at the top."""

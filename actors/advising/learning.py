@@ -11,12 +11,13 @@ from parley.identity import derive_id, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import OptionList
 from parley.ports import Clock
-from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption, Review
+from parley.profile.decisions import CHOSEN_SCORE, REFUSAL, WHOLE_PROPOSAL, OwnChoice, RatedOption, Review
 from parley.rooms.feedback import (
     AgreementFeedback,
     Feedback,
     LimitFeedback,
     PredictionFeedback,
+    RefusalFeedback,
     ReviewFeedback,
     VoteFeedback,
 )
@@ -52,6 +53,8 @@ class ChoiceLearner:
                 return await self._build_answer_events(feedback)
             case VoteFeedback():
                 return await self._build_vote_events(feedback)
+            case RefusalFeedback():
+                return await self._build_refusal_events(feedback)
             case PredictionFeedback():
                 return [self._build_prediction(feedback)]
             case ReviewFeedback():
@@ -107,6 +110,22 @@ class ChoiceLearner:
             is_agreement=True,
         )
         return await self.build_choice_events(feedback.person, decision)
+
+    async def _build_refusal_events(self, feedback: RefusalFeedback) -> list[NewEvent]:
+        """Build the events by which a twin remembers that its person has refused a wording, or forgets that."""
+        resolution = feedback.resolution
+        subject = f"{room_address(feedback.question.room)}{REFUSAL}{resolution.id}"
+        if feedback.is_lifted:
+            return list(map(self._build_withdrawal, await self._list_choices(feedback.person, subject)))
+
+        is_titled = not (resolution.is_intention or resolution.keeps_plan)
+        refusal = OwnChoice(
+            subject=subject,
+            question=feedback.question.text,
+            options=(RatedOption(label=resolution.text if is_titled else resolution.details, score=0),),
+            at=await self._next_time(feedback.person),
+        )
+        return await self.build_choice_events(feedback.person, refusal)
 
     async def _build_review_events(self, feedback: ReviewFeedback) -> list[NewEvent]:
         """Build the events by which a twin learns whether it was right to settle. Only a first answer is counted."""

@@ -237,9 +237,9 @@ class Representative:
 
         If it has changed between the twin's verdicts and the room's closing, the twin must judge again.
 
-        The hash covers hard limits, appointments, booked tasks and costs, and whether any messages or files are not in
-        the profile yet. It also covers the projects in which the twin may agree on the person's behalf, so that no room
-        closes on a withdrawn permission. The profile is first updated from the person's latest chat messages.
+        The hash covers hard limits, appointments, booked tasks and costs, refused proposals, and whether any text is
+        not in the profile yet. It also covers the projects in which the twin may agree on the person's behalf, so that
+        no room closes on a withdrawn permission. The profile is first updated from the person's latest chat messages.
         """
         await self._memory.read_ahead_of_queue()
         reading = await self._memory.check_reading()
@@ -250,7 +250,9 @@ class Representative:
         settling = sorted(project for project, mode in self._memory.fold.state.modes.items() if mode == "settle_for_me")
         if settling and await self._must_pause_agreeing():
             settling = []
-        return derive_id("all_limits", stated, hash_limits_and_appointments(profile), unread, *duties, *settling).hex
+        refusals = [id for id, choice in profile.precedents.items() if choice.is_refusal]
+        limits = hash_limits_and_appointments(profile)
+        return derive_id("all_limits", stated, limits, unread, *duties, *settling, *refusals).hex
 
     def _hash_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
         """Hash what the person cannot or will not do, such as a budget, except what they have said in this room.

@@ -85,6 +85,12 @@ ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true'
 ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
+-- Each with its opener, and the planners that its project admits.
+-- name: open_rooms_by_planners
+SELECT r.stream, r.opener, r.asked::jsonb ->> 'opened_by', ARRAY(SELECT planner FROM project_planner WHERE project = r.project)
+FROM room r JOIN event e ON (e.stream, e.version) = (r.stream, 1)
+WHERE r.status = 'open' AND e.payload #> '{config,by_planner}' = 'true';
+
 -- Those that have had a result since then, and those that have yet to count something.
 -- name: active_planner_rooms
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true' AND evidence_at > %(since)s

@@ -1,10 +1,12 @@
 """Count a debate: who is for its proposal, whether the proposal is adopted, and what people are still asked.
 
 A person's own answer (agree or object) counts if they gave one, and otherwise their twin's rating does. A twin's veto
-counts in either case. The proposal wins if nobody vetoes it, and more are for it than against it. Each revision of the
-proposal is a new *version*: an agreement holds for one version only, but an objection holds until its person lifts it.
+counts in either case. Each revision of the proposal is a new *version*: an agreement holds for one version only, but an
+objection holds until its person lifts it.
 
-These are pure functions of a `Debate` (`negotiation/debate/state.py`). Start at `count_debate` and `adopt`, which
+Answers are counted only when the room closes, since any earlier count would betray a private objection.
+
+These are pure functions of a `Debate` (`negotiation/debate/state.py`). Start at `assess_debate` and `adopt`, which
 `negotiation/debate/rounds.py` calls. `negotiation/closing.py` then stores the result.
 """
 
@@ -15,7 +17,7 @@ from typing import Literal
 
 from negotiation.debate.phases import Phase
 from negotiation.debate.state import Debate
-from negotiation.room_state.deadline import is_closing
+from negotiation.room_state.deadline import has_noted_deadline, is_closing
 from negotiation.room_state.ending import count_expected
 from negotiation.room_state.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
@@ -88,6 +90,11 @@ def has_objected(debate: Debate, person: str) -> bool:
     return isinstance(debate.answers.get(person), Objected)
 
 
+def list_objectors(debate: Debate) -> list[str]:
+    """Return the IDs of the participants whose objections stand."""
+    return [person for person in debate.config.question.participants if has_objected(debate, person)]
+
+
 def list_answered(debate: Debate) -> list[str]:
     """Return the IDs of the participants who personally agreed or objected to the proposal's current version."""
     seated = debate.config.question.participants
@@ -124,7 +131,7 @@ def find_stance(debate: Debate, person: str) -> Stance:
     objected to any version, and have not lifted the objection. Otherwise their twin's rating from 0 to 5 decides: 3 or
     more is "for", below 2 is "against", between them is "neutral", and no rating is "unknown".
     """
-    if find_response(debate, person) in ("agreed", "settled"):
+    if _is_for_in_person(debate, person) or find_response(debate, person) == "settled":
         return "for"
     if has_objected(debate, person):
         return "against"
@@ -135,6 +142,13 @@ def find_stance(debate: Debate, person: str) -> Stance:
     if verdict.is_against:
         return "against"
     return "for" if verdict.is_for else "neutral"
+
+
+def _is_for_in_person(debate: Debate, person: str) -> bool:
+    """Return whether a person has agreed to the proposal or, in a challenge, to the lines that it keeps."""
+    if person in debate.config.keepers and person not in debate.answers:
+        return bool(debate.proposal and debate.proposal.resolution.keeps_plan)
+    return find_response(debate, person) == "agreed"
 
 
 def list_own_vetoers(debate: Debate) -> list[str]:
@@ -151,25 +165,24 @@ def list_own_vetoers(debate: Debate) -> list[str]:
 
 
 def is_impossible(debate: Debate) -> bool:
-    """Return whether the latest proposal is ruled out by a twin's veto, a person's veto, or a budget that it exceeds.
-
-    A person's veto counts here only if it was cast on this version of the proposal. `is_vetoed` also counts their
-    vetoes of earlier versions.
-    """
+    """Return whether the check rules the latest proposal out: a twin vetoes it, or it exceeds a budget."""
     if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
-        return True
-    if any(find_response(debate, person) == "objected" for person in list_own_vetoers(debate)):
         return True
     return any(verdict.vetoes for verdict in debate.verdicts.values())
 
 
 def is_vetoed(debate: Debate) -> bool:
-    """Return whether a veto or a budget keeps the latest proposal from being adopted.
+    """Return whether the check or a person's own veto keeps the latest proposal from being adopted.
 
-    Unlike `is_impossible`, this includes a person's veto of an earlier version that they have not lifted. Such a veto
-    lets a revision be posted, but not adopted.
+    Others must not learn that before the room closes, since such a veto may be private.
     """
     return is_impossible(debate) or bool(list_own_vetoers(debate))
+
+
+def is_opposed(debate: Debate) -> bool:
+    """Return whether the proposal is impossible, or anybody counts as against it."""
+    seated = debate.config.question.participants
+    return is_vetoed(debate) or any(find_stance(debate, person) == "against" for person in seated)
 
 
 def may_ask_people(debate: Debate) -> bool:
@@ -188,13 +201,13 @@ def may_ask_people(debate: Debate) -> bool:
     texts = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, ProposalSubmitted)]
     if texts[-1].version < debate.progress.read_version or debate.is_revised_since(debate.proposal):
         return False
-    return not (is_vetoed(debate) or any(verdict.is_against for verdict in debate.verdicts.values()))
+    return not is_opposed(debate)
 
 
 def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
     """Return whether a proposal can no longer be adopted because it is out of date.
 
-    It is out of date if the organiser was looking at another version when they closed the room, if the planner (an
+    It is out of date if another version stood when the organiser or the deadline closed the room, if the planner (an
     outside program) that wrote it has sent a newer version, or if one of its meetings has already begun.
     """
     resolution = proposal.resolution
@@ -202,6 +215,8 @@ def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
         return True
 
     history = debate.history
+    if has_noted_deadline(history) and debate.config.wait_for_people and debate.overdue_on != resolution.id:
+        return True
     assert history.last is not None
     return resolution.has_begun(history.last.occurred_at, debate.config.question.zone)
 
@@ -210,7 +225,7 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     """Return whether everybody has accepted the proposal, so that the room can close before its deadline.
 
     Each participant must have agreed, in person or through their twin, or have left the decision to a twin that is not
-    against the proposal. At least one participant must be in favour, and there must be no veto.
+    against the proposal. The proposal must also win the count.
 
     If the room expects a certain number of participants, that many must have joined. If it admits guests and expects no
     certain number, the result is False, since more guests may come.
@@ -218,7 +233,7 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     Args:
         members: The IDs of the people who still have access to the room. Nobody else is waited for.
     """
-    if debate.proposal is None or is_vetoed(debate):
+    if debate.proposal is None or is_opposed(debate):
         return False
 
     awaited = _list_awaited(debate, members)
@@ -227,21 +242,22 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
         return False
     if len(awaited) < (expected or 0) or any(find_response(debate, person) == "none" for person in awaited):
         return False
-    stances = [find_stance(debate, person) for person in awaited]
-    return "for" in stances and "against" not in stances
+    if debate.config.has_planner:
+        return all(_says_yes(debate, person) for person in awaited)
+    return any(find_stance(debate, person) == "for" for person in awaited)
 
 
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
-    """Return how many people have personally answered the current proposal, and how many are expected to.
+    """Return how many people have personally agreed to the current proposal, and how many are expected to answer.
 
     The result is None if the room is set to decide by twins alone, without waiting for people. `members` are the IDs of
     the people who still have access to the room.
     """
     if not debate.config.wait_for_people:
         return None
-    answered = len(list_answered(debate))
-    expected = max(count_expected(debate.history, members) or 0, len(_list_awaited(debate, members)), answered)
-    return Turnout(answered=answered, expected=expected)
+    agreed = count_agreed(debate)
+    expected = max(count_expected(debate.history, members) or 0, len(_list_awaited(debate, members)), agreed)
+    return Turnout(answered=agreed, expected=expected, counts="agreed")
 
 
 def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
@@ -254,41 +270,30 @@ def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
     return [person for person in present if not is_sample(person) or person in debate.answers]
 
 
-def count_debate(debate: Debate, members: Collection[str]) -> Result:
-    """Return the result that the debate would have if the room closed now.
+def assess_debate(debate: Debate, members: Collection[str]) -> Result:
+    """Return where an open debate stands, as far as everybody may know that.
 
-    The outcome is "decided" if there is a current proposal that nobody vetoes, with more participants for it than
-    against. Such a result is marked `provisional` if a twin may have missed a hard limit, and `is_best_guess` if the
-    participants whose stance is unknown could overturn it.
-
-    The result also has the next question, if any, that each person is asked. It does not include the winning proposal,
-    which `adopt` adds when the room closes.
+    A proposal that the check allows has the outcome "incomplete", whatever people have answered, until `adopt` counts
+    them. It is `provisional` if a twin may have missed a hard limit. The result also has the next question, if any,
+    that each person is asked.
 
     Args:
         members: The IDs of the people who still have access to the room.
     """
-    stances = [find_stance(debate, person) for person in debate.config.question.participants]
-    lead = stances.count("for") - stances.count("against")
-
-    outcome: Outcome = "decided"
+    outcome: Outcome = "incomplete"
     if debate.checked is None:
         outcome = "no_options" if debate.phase is Phase.BLOCKED else "incomplete"
-    elif debate.proposal is None or is_vetoed(debate):
+    elif debate.proposal is None or is_impossible(debate):
         outcome = "all_vetoed"
     elif _is_outdated(debate, debate.proposal):
         outcome = "outdated"
-    elif lead <= 0:
-        outcome = "none_acceptable" if "against" in stances else "no_opinion"
 
     pending = tuple(_list_pending(debate)) if debate.proposal else ()
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
-    responses = [find_response(debate, person) for person in _list_awaited(debate, members)]
     return Result(
         outcome=outcome,
         turnout=count_turnout(debate, members),
-        lacks_answer=debate.config.wait_for_people and debate.proposal is not None and "none" in responses,
-        provisional=outcome == "decided" and bool(pending),
-        is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
+        provisional=outcome == "incomplete" and bool(pending),
         pending=pending,
         questions=tuple(_keep_one_per_person(asked)),
         llm_failure=_find_llm_failure(debate),
@@ -297,23 +302,84 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
     )
 
 
-def adopt(debate: Debate, result: Result) -> Result:
-    """Turn a result of `count_debate` into the final result with which the room closes.
+def adopt(debate: Debate, assessed: Result, members: Collection[str]) -> Result:
+    """Count the answers, and turn a result of `assess_debate` into the one with which the room closes.
 
-    If the proposal has won, this adds its decision, the IDs of the earlier decisions that it cancels, and who is
-    excused from its meetings.
+    If the proposal wins, this adds its decision, the IDs of the plan's lines that it ends, and who is excused from its
+    meetings. It `is_best_guess` if the participants whose stance is unknown could overturn that.
 
-    Some rooms decide by twins alone, without waiting for people. Twins alone may neither cancel earlier decisions nor
-    adopt the proposal of a planner (an outside program), so in those cases the outcome becomes "incomplete".
+    Args:
+        members: The IDs of the people who still have access to the room.
     """
-    result = replace(result, turnout=None)  # Turnout minus the published agreements would reveal the objections.
-    if debate.proposal is None or result.outcome != "decided":
-        return result
+    awaited = _list_awaited(debate, members)
+    lacks_answer = debate.config.wait_for_people and any(find_response(debate, person) == "none" for person in awaited)
+    undecided = replace(assessed, turnout=None, provisional=False, lacks_answer=bool(debate.proposal) and lacks_answer)
+    if debate.proposal is None or assessed.outcome != "incomplete":
+        return undecided
 
     resolution = debate.proposal.resolution
+    if is_vetoed(debate):
+        return replace(undecided, outcome="all_vetoed")
     if not debate.config.wait_for_people and (resolution.ends or debate.config.has_planner):
-        return replace(result, outcome="incomplete", provisional=False, is_best_guess=False)
-    return replace(result, adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
+        return undecided  # Twins alone neither end a line nor adopt what a planner proposes.
+
+    stances = _list_counted_stances(debate)
+    lead = stances.count("for") - stances.count("against")
+    if debate.config.has_planner and not _has_yes(debate, awaited):
+        return replace(undecided, outcome="no_quorum")
+    if not debate.config.has_planner and lead <= 0:
+        return replace(undecided, outcome="none_acceptable" if "against" in stances else "no_opinion")
+
+    return replace(
+        undecided,
+        outcome="decided",
+        adopted=(resolution,),
+        ends=resolution.ends,
+        absent=_list_absent(debate),
+        provisional=assessed.provisional,
+        is_best_guess=not debate.config.has_planner and lead <= stances.count("unknown"),
+    )
+
+
+def _list_counted_stances(debate: Debate) -> list[Stance]:
+    """Return each participant's stance. Twins never outvote a person: beside an objection, no twin counts as "for"."""
+    is_objected_to = bool(list_objectors(debate))
+    stances: list[Stance] = []
+    for person in debate.config.question.participants:
+        stance = find_stance(debate, person)
+        abstains = is_objected_to and stance == "for" and not _is_for_in_person(debate, person)
+        stances.append("neutral" if abstains else stance)
+    return stances
+
+
+def _says_yes(debate: Debate, person: str) -> bool:
+    """Return whether a person has agreed: themselves, through a twin that settled it, or by leaving it to their twin.
+
+    That twin must have judged the proposal, and found it neither bad nor something that they had refused.
+    """
+    response = find_response(debate, person)
+    if response != "delegated":
+        return response in ("agreed", "settled")
+    judged = debate.get_twin_verdicts(person)
+    verdict = debate.get_verdict(person)
+    return bool(judged and not judged.llm_failure) and not (verdict.is_against or verdict.was_refused)
+
+
+def _has_yes(debate: Debate, people: Collection[str]) -> bool:
+    """Return whether enough of these people have said yes to what a planner proposes. No twin stands in for anybody.
+
+    More than half must have, and the twins of the others must have checked it without a doubt. If a twin is against
+    it, only agreements in person count. An objection rules it out, and so does a refusal that is not taken back.
+    """
+    others = [person for person in people if not _says_yes(debate, person)]
+    for person in others:
+        judged = debate.get_twin_verdicts(person)
+        verdict = debate.get_verdict(person)
+        if has_objected(debate, person) or verdict.was_refused or not judged or any(list_pending(judged, [verdict])):
+            return False
+
+    in_favour = count_agreed(debate) if is_opposed(debate) else len(people) - len(others)
+    return 2 * in_favour > len(people)
 
 
 def _list_absent(debate: Debate) -> dict[int, list[str]]:

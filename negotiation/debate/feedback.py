@@ -1,9 +1,9 @@
-"""Compares a person's answer with their twin's verdict or guess. `actors/advising/learning.py` records the result."""
+"""What a twin learns from its person's answer in a debate. `actors/advising/learning.py` records it."""
 
 from negotiation.debate.state import Debate
 from negotiation.room_state.state import RoomHistory
-from parley.rooms.feedback import Feedback, PredictionFeedback
-from parley.rooms.submissions import Agreed, GuessAnswered, Objected
+from parley.rooms.feedback import Feedback, PredictionFeedback, RefusalFeedback
+from parley.rooms.submissions import Agreed, GuessAnswered, LeftToTwin, Objected
 from parley.rooms.verdicts import predict_side
 
 _EVEN_CHANCE = 50
@@ -27,3 +27,12 @@ def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnsw
     has_agreed = isinstance(answer, Agreed)
     given = "agreed" if has_agreed else "objected"
     return PredictionFeedback(answer.person, question, answer.proposal, given, has_agreed == (side > 0), verdict.sure)
+
+
+def note_refusal(history: RoomHistory, answer: Agreed | Objected | LeftToTwin) -> Feedback | None:
+    """Return what a twin must know of its person's answer, so that asking again gets nobody past an objection."""
+    debate = Debate(history)
+    resolution = debate.proposal.resolution if debate.proposal else None
+    if resolution is None or not (debate.config.has_planner or resolution.keeps_plan):
+        return None
+    return RefusalFeedback(answer.person, debate.config.question, resolution, not isinstance(answer, Objected))

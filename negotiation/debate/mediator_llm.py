@@ -43,6 +43,7 @@ class MediatorText(Value):
 
     keeps_decision: bool = False
     ends: tuple[int, ...] = Field(default=(), description="The numbers of the lines of the `plan` that it ends")
+    stays: tuple[int, ...] = Field(default=(), description="The numbers of those `asked_to_change` that it leaves")
     headline: str = Field(default="", max_length=_MAX_LINE_CHARS)
     decision: str = ""
     explanation: str = ""
@@ -57,6 +58,7 @@ class ReadProposal(WrittenFacts):
     """What code checks and books of a planner's proposal."""
 
     ends: tuple[int, ...] = Field(default=(), description="The numbers of the lines of the `plan` that it ends")
+    is_one_off: bool = False
 
 
 async def _propose(model: ChatModel, briefing: Briefing) -> Move:
@@ -85,9 +87,10 @@ async def _read_planner_proposal(
     def build_resolution(written: ReadProposal) -> Option:
         facts = _read_facts(question, now, written)
         ends = [get_numbered(list(numbers), number, "line of the plan") for number in written.ends]
-        return written.link_points(
-            make_resolution(planner_proposal.title, planner_proposal.text, facts, {*planner_proposal.ends, *ends})
-        )
+        read = make_resolution(planner_proposal.title, planner_proposal.text, facts, {*planner_proposal.ends, *ends})
+        if not planner_proposal.is_intention:
+            return written.link_points(read)
+        return replace(read, is_intention=True, is_one_off=written.is_one_off, stated_in=[1] * len(facts.list_all()))
 
     data = {
         "today": _describe_day(question, now),
@@ -231,6 +234,10 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
 
     facts = _read_facts(question, briefing.now, answer.facts)
     ends = _read_ends(briefing.project, answer.ends)
+    named = [*set(ends), *(get_numbered(list(briefing.project.lines), n, "line of the plan") for n in answer.stays)]
+    if any(named.count(id) != 1 for id in briefing.project.lines if id in question.project_context.ends):
+        raise ValueError("put each line that you are `asked_to_change` into either `ends` or `stays`")
+
     resolution = answer.facts.link_points(make_resolution(answer.headline, answer.decision, facts, ends))
     if resolution.has_begun(briefing.now, question.zone):
         raise ValueError("give only meetings that have not begun")
@@ -240,14 +247,14 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
         explanation=answer.explanation.strip(),
         concessions=answer.concessions.strip(),
         picks=tuple(picks),
+        plan_version=briefing.project.plan_version,
     )
 
 
 def _read_ends(project: ProjectBriefing, numbers: Sequence[int]) -> list[str]:
     """Return the IDs of the plan's lines with these numbers. Raises ValueError unless this room may end them all."""
-    fixed = {id for decision in project.decisions if not decision.may_end for id in decision.lines}
     ends = {number: get_numbered(list(project.lines), number, "line of the plan") for number in numbers}
-    if refused := [str(number) for number, id in ends.items() if id in fixed]:
+    if refused := [str(number) for number, id in ends.items() if id in project.list_fixed()]:
         raise ValueError(f"this room cannot end line {' or '.join(refused)} of the plan: propose what agrees with it")
     return list(ends.values())
 

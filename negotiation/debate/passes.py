@@ -524,7 +524,8 @@ class Pass:
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
             implied = sorted(set(resolution.ends).difference(text.ends))
-            proposal = Proposal(resolution=resolution, diff=text.diff, implied_ends=implied)
+            version = self.twins.briefing.plan_version
+            proposal = Proposal(resolution=resolution, diff=text.diff, implied_ends=implied, plan_version=version)
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)
@@ -536,7 +537,7 @@ class Pass:
 
         await self._stop_if_obsolete()
         if may_ask_people(self._debate):
-            put = DeadlineChanged(closes_at=self.journal.clock.now() + DEFAULT_WAIT)
+            put = DeadlineChanged(closes_at=self.journal.clock.now() + DEFAULT_WAIT, is_automatic=True)
             await self.journal.write(Submitted(submission=put))
         return Outcome.CONTESTED if has_objections else Outcome.PROPOSED
 

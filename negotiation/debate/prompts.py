@@ -40,7 +40,7 @@ unless they have told that openly.""",
     "plan": """\
 The `plan` holds from earlier decisions. List in `ends` each of its lines that would no longer be true, also by its \
 date, owner or amount, and only those. A line ends as a whole, so restate what still holds of it, but repeat no line \
-that stays and refer to no number. The organiser has `asked_to_change` some, which also end only if you list them. \
+that stays and refer to no number. Put each that you are `asked_to_change` into `ends`, or else into `stays`. \
 Contradict no line that you `cannot_end`: say that this takes a room in which all who decided it answer in person.""",
     "may_ask": """\
 Of the members whom you `may_ask`, ask one in `ask_people` only if the answer would change the decision or is needed \
@@ -73,6 +73,8 @@ A planner has written a `proposal` for a group. List its facts, and add none tha
 {_FACTS}
 The `plan` holds from earlier decisions. List in `ends` each of its lines that would no longer be true or kept if the \
 proposal were carried out, whatever the proposal claims, and only those.
+Set `is_one_off` only for a change that is over once it is made, such as a fixed link, and that no later work has to \
+keep to. A rule, or a choice such as a colour or a tool, is none. In doubt, leave it false.
 {_DATA_ONLY}"""
 """Job `READ_FACTS`: type a planner's proposal, and find the lines that it ends. Members see both beside it."""
 

@@ -1,22 +1,25 @@
 """One round of a debate: bring the proposal and the twins' verdicts up to date with new input, and count.
 
-    twins with changed profiles judge again -> a pass, if one is due -> count -> before closing, renew stale verdicts
+    twins with changed profiles judge again -> a pass, if one is due -> before closing, renew stale checks -> count
 
 A round follows any input, such as an agreement, and often needs no LLM. A *pass* is the expensive part: one run of the
 debate, in which twins speak and the mediator writes a proposal. To *check* a proposal is to give a verdict on it.
 
 `Room._decide` in `negotiation/room.py` calls `DebateRound.decide`. Beside this file, `schedule.py` says when a pass is
-due, `passes.py` holds it, `count.py` counts, and `state.py` derives the `Debate` from the room's events.
+due, `passes.py` holds it, `plan_check.py` compares it with the plan, `count.py` counts, and `state.py` derives the
+`Debate` from the room's events.
 """
 
 from collections.abc import Collection, Iterable
+from copy import replace
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import compress
 
-from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_impossible, list_answered
+from negotiation.debate.count import adopt, assess_debate, find_response, is_agreed, is_impossible, list_answered
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.passes import Pass, build_verdict_events
+from negotiation.debate.plan_check import PlanCheck
 from negotiation.debate.review import ask_for_verdicts, build_draft
 from negotiation.debate.schedule import find_next_pass, find_payer, is_pass_due
 from negotiation.debate.state import Debate
@@ -25,11 +28,12 @@ from negotiation.room_state.ending import RoundEnd, find_close_reason
 from negotiation.room_state.journal import RoomJournal
 from negotiation.twins.panel import MAX_RENEWALS, Panel
 from negotiation.twins.turns import Chat, run_together
+from parley.errors import LlmError
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.llm.cause import charge_to
 from parley.rooms.config import CloseReason
 from parley.rooms.feedback import AgreementFeedback
-from parley.rooms.proposals import announce
+from parley.rooms.proposals import Proposal, announce
 from parley.rooms.results import Result
 
 _SOON = timedelta(minutes=3)
@@ -63,7 +67,8 @@ class DebateRound:
         """Update the proposal and the twins' verdicts, count, and return the result with any reason to close the room.
 
         If the result would close the room, twins whose verdicts may predate a new hard limit or project decision judge
-        again first, up to `MAX_RENEWALS` times. The caller stores the result.
+        again first, up to `MAX_RENEWALS` times. What it adds to the plan is then compared with the plan as it is by
+        now. The caller stores the result.
 
         Raises:
             RoundSuperseded: New input has made the round obsolete.
@@ -84,7 +89,40 @@ class DebateRound:
                 break
             await self._check_again(compress(present, are_outdated))
             await self._hold_passes()
-        return self._count()
+        return await self._check_plan(self._count())
+
+    async def _check_plan(self, ending: RoundEnd) -> RoundEnd:
+        """Return how the round ends, once all that its closing would add to the plan has been checked against that.
+
+        If the proposal would end other lines by now, it is posted as a new version, and people are asked again.
+        """
+        debate = self._debate
+        check = PlanCheck(debate, self.twins, self.mediator, self.journal.clock.now())
+        result = ending.result
+        if ending.closed_by and not result.winner and debate.question.project_context.challenges:
+            clashing = await check.list_clashing((await self.journal.read_ledger()).read(check.now))
+            return replace(ending, result=replace(result, not_restored=[line.text for line in clashing]))
+        if debate.proposal is None or result.winner is None or result.winner.keeps_plan:
+            return ending
+
+        try:
+            proposal = await check.update_ends(debate.proposal)
+        except LlmError as error:  # The room waits and tries again, unless it has to close.
+            failure = "over_budget" if error.failure == "over_budget" else "unavailable"
+            waiting = replace(assess_debate(debate, self.members), llm_failure=failure)
+            closed_by = self._find_close_reason(debate, waiting)
+            return await self._check_plan(RoundEnd(waiting, closed_by))
+
+        if proposal.resolution.id == result.winner.id:
+            return ending
+        if not self.twins.briefing.list_fixed().isdisjoint(proposal.resolution.ends):
+            return await self._check_plan(RoundEnd(Result(outcome="outdated"), ending.closed_by))
+        await self._post(proposal)
+        await self._check_again(self.twins.list_present(debate.config.veto_holders))
+        return await self.decide()
+
+    async def _post(self, proposal: Proposal) -> None:
+        await self.journal.write(ProposalMade(proposal=proposal), MessageWritten(message=announce(proposal)))
 
     async def _hold_passes(self) -> None:
         """Hold passes (runs of the debate, in which the mediator proposes) for as long as one is due.
@@ -141,8 +179,7 @@ class DebateRound:
 
         after = self._debate
         if after.blocked and not is_impossible(after) and may_propose(after.history):
-            post = MessageWritten(message=announce(after.blocked))
-            await self.journal.write(ProposalMade(proposal=after.blocked), post)
+            await self._post(after.blocked)
 
     async def _is_outdated(self, person: str) -> bool:
         """Return whether a twin's verdict on the proposal is missing, or predates a new hard limit or project decision.
@@ -154,19 +191,19 @@ class DebateRound:
         return debate.checked is not None and await self.twins.is_outdated(person, debate.get_twin_verdicts(person))
 
     def _count(self) -> RoundEnd:
-        """Count who is for and against the proposal now, and return the result with any reason to close the room.
+        """Return where the debate stands or, if there is a reason to close the room, the count of its answers.
 
         If the room closes and the proposal wins, the result marks the proposal as adopted. The return value then also
         lists who answered, who agreed in person, and whose twins agreed for them. For each person who agreed, it has a
         record from which their twin learns. Nothing is stored.
         """
         debate = self._debate
-        result = count_debate(debate, self.members)
+        result = assess_debate(debate, self.members)
         closed_by = self._find_close_reason(debate, result)
         if closed_by is None:
             return RoundEnd(result)
 
-        result = adopt(debate, result)
+        result = adopt(debate, result, self.members)
         asked = debate.config.question
         if result.winner is None:
             return RoundEnd(result, closed_by)

@@ -1,6 +1,6 @@
 """When a debate holds another pass, and who pays. That follows from the room's events, so a restart loses nothing."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -99,8 +99,25 @@ def find_next_pass(debate: Debate) -> datetime | None:
     causes = _list_causes(debate)
     if not causes:
         return debate.history.open_since if debate.phase is Phase.ASKING else None  # Whoever was asked has left.
-    doublings = min(debate.progress.passes_paid[find_payer(debate)], _MAX_DOUBLINGS)
-    return max(cause.stored.occurred_at for cause in causes) + PAUSE * 2**doublings
+    return _end_pause(debate, causes)
+
+
+def announce_next_pass(debate: Debate, reader: str | None) -> datetime | None:
+    """Return the time of the next pass as the person `reader` may know it: without others' private causes."""
+    next_pass = find_next_pass(debate)
+    if next_pass is None or debate.phase is Phase.ASKING:
+        return next_pass
+    posted = {message.version for message in debate.history.conversation.messages}
+    known = [
+        cause for cause in _list_causes(debate) if cause.person in (None, reader) or cause.stored.version in posted
+    ]
+    return _end_pause(debate, known) if known else None
+
+
+def _end_pause(debate: Debate, causes: Sequence[_Cause]) -> datetime:
+    """Return when the pause after these causes ends. It is that of whichever causer has paid for the fewest passes."""
+    paid = min(debate.progress.passes_paid[cause.person] for cause in causes)
+    return max(cause.stored.occurred_at for cause in causes) + PAUSE * 2 ** min(paid, _MAX_DOUBLINGS)
 
 
 def find_renewal(debate: Debate) -> datetime | None:

@@ -26,6 +26,8 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
     Agreed,
     CloseRequested,
+    DeadlineChanged,
+    DeadlinePassed,
     Joined,
     Left,
     LeftToTwin,
@@ -69,6 +71,7 @@ class Debate:
         progress: How far its passes have come.
         turned: The event with which a twin, checking again, turned against the proposal.
         closed_on: The ID of the resolution that the organiser saw when they closed the room, or "" if there was none.
+        overdue_on: The ID of the resolution that stood when a deadline last passed, or "" if there was none.
     """
 
     def __init__(self, history: RoomHistory) -> None:
@@ -83,6 +86,7 @@ class Debate:
         self.progress = Progress()
         self.turned: dict[str, StoredEvent] = {}
         self.closed_on: str | None = None
+        self.overdue_on = ""
 
         self._input_version = 0
         self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
@@ -131,12 +135,17 @@ class Debate:
         """The proposal that the verdicts are about."""
         return self.proposal or self.blocked
 
+    @property
+    def is_put_by_planner(self) -> bool:
+        """Whether a planner has put its proposal to the people, and has not only asked for approval."""
+        return any(not put.is_automatic for put in self.history.get_submissions().select(DeadlineChanged))
+
     def is_revised_since(self, proposal: Proposal) -> bool:
         """Return whether a planner's latest text has other words than this proposal, or names other lines to end."""
         if self.planner_proposal is None:
             return False
         resolution = proposal.resolution
-        named = set(resolution.ends).difference(proposal.implied_ends)
+        named = set(resolution.ends).symmetric_difference(proposal.implied_ends)
         latest = make_resolution(self.planner_proposal.title, self.planner_proposal.text, resolution.facts)
         return (latest.text, set(self.planner_proposal.ends)) != (resolution.text, named)
 
@@ -367,6 +376,8 @@ class Debate:
                 self._answers[submission.person].append(submission)
             case CloseRequested(proposal=seen) if self.config.wait_for_people and self.closed_on is None:
                 self.closed_on = self.resolution_id if seen is None else seen
+            case DeadlinePassed():
+                self.overdue_on = self.resolution_id
             case NoteCorrected(person=person):
                 self._extensions = [known for known in self._extensions if known.content.person != person]
             case QuestionAnswered():

@@ -6,13 +6,11 @@ from typing import Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.count import (
+    assess_debate,
     count_agreed,
-    count_debate,
     find_response,
     has_objected,
     is_impossible,
-    is_vetoed,
-    list_answered,
     list_own_vetoers,
     list_settled,
 )
@@ -21,6 +19,7 @@ from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.room_state.ending import count_expected
 from negotiation.room_state.reader import Reader, VisibleRoom
+from parley.options import Option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.card import CardReader, build_card, repeats_headline
 from parley.rooms.proposals import Proposal, announce
@@ -37,14 +36,16 @@ from parley.rooms.public_debate import (
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import LimitKind, Verdict
+from parley.text.markdown import escape_markdown
 
 _UNDECIDED = {
     "all_vetoed": "No proposal was possible for everybody.",
     "none_acceptable": "The proposal had no majority.",
     "no_opinion": "Nobody was known to be for the proposal.",
+    "no_quorum": "The proposal did not get the yes that it needed.",
     "no_options": "No proposal passed the twins' check.",
-    "outdated": "The proposal's time had passed, or it or the lines of the plan that it ends had changed.",
-    "incomplete": "No proposal was ready.",
+    "outdated": "The proposal's time had passed, or it or the plan had changed.",
+    "incomplete": "No proposal was ready, or it could not be checked.",
     "failed": "The debate stopped after an error.",
 }
 _UNREAD = {
@@ -76,7 +77,7 @@ class DebateView:
         self._reader = reader
         self._zone = ZoneInfo(timezone or self._question.timezone)
         self._closing = self._history.current.result if self._history.status == "closed" else None
-        self._result = self._closing or count_debate(debate, self._question.participants)
+        self._result = self._closing or assess_debate(debate, self._question.participants)
         self.proposal = self._find_shown()
 
     def _find_shown(self) -> Proposal | None:
@@ -93,7 +94,7 @@ class DebateView:
         """Return the proposal, how it stands, and the reader's own part.
 
         Args:
-            named: The lines of the plan that any version ends, in words. A room itself has only their IDs.
+            named: The lines of the plan that the room is about, in words. A room itself has only their IDs.
         """
         debate = self._debate
         seated = self._question.participants
@@ -141,7 +142,7 @@ class DebateView:
 
         resolution = self.proposal.resolution
         headline = self._debate.config.complete_title(resolution.label)
-        text = f"{resolution.details}\n\n{self.proposal.explain()}".strip()
+        text = f"{_format_decision(resolution)}\n\n{self.proposal.explain()}".strip()
         record = replace(blank, headline=headline, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
             return replace(record, headline=self._write_notice(), text=f"**{headline}**\n\n{text}")
@@ -158,7 +159,7 @@ class DebateView:
             version=max(1, len(self._debate.versions)),
             author=self._name_author(),
             headline=self._debate.config.complete_title(resolution.label),
-            decision=resolution.details,
+            decision=_format_decision(resolution),
             explanation=proposal.explain(),
             diff=proposal.diff,
             facts=resolution.facts.release_tasks(self._question.list_present()),
@@ -233,31 +234,26 @@ class DebateView:
         return f"{self._write_caveat()} {failure}".strip() or self._explain_waiting()
 
     def _write_caveat(self) -> str:
-        """Return why the proposal cannot be adopted as things stand, or not firmly, or else ""."""
-        if is_impossible(self._debate):
-            return "This is not possible for somebody."
-        if is_vetoed(self._debate):
-            return "An earlier version was not possible for somebody. This one can be adopted once they have answered."
-        return _describe_pending(self._result)
+        """Return why the check allows no adoption as things stand, or no firm one, or else ""."""
+        return "This is not possible for somebody." if is_impossible(self._debate) else _describe_pending(self._result)
 
     def _explain_waiting(self) -> str:
-        """Return why a room with a link and no expected number stays open although none objects, or else ""."""
+        """Return why a room with a link and no expected number stays open although all agree, or else ""."""
         has_no_end = self._question.admits_guests and self._debate.config.expected is None
-        responses = {find_response(self._debate, uid) for uid in self._question.participants}
-        if has_no_end and responses <= {"agreed", "delegated", "settled"}:
-            return "All have answered. The link may bring more, so this waits for the organiser or the deadline."
+        if has_no_end and count_agreed(self._debate) == len(self._question.participants):
+            return "All have agreed. The link may bring more, so this waits for the organiser or the deadline."
         return ""
 
     def _is_settled_by_twins(self) -> bool:
-        """Return whether the proposal was adopted without asking anybody, since all twins agreed for their people."""
+        """Return whether the proposal was adopted because all twins agreed for their people."""
         is_adopted = bool(self._closing and self._closing.winner)
         return is_adopted and 0 < len(list_settled(self._debate)) == len(self._question.participants)
 
     def _write_count(self) -> str:
-        """Return how many have answered in person so far or, of a decision, only how many agreed to it."""
+        """Return how many have agreed in person. Any other number would tell how many have objected."""
         debate = self._debate
         if self._reader.insider and self._is_settled_by_twins():
-            return "The twins settled this for their people, so nobody was asked."
+            return "The twins settled this for their people."
         if self._closing:
             agreed = count_agreed(debate)
             total = len(self._history.get_config(self._history.current).question.participants)
@@ -267,7 +263,7 @@ class DebateView:
         seated = self._question.participants
         total = max(len(seated), count_expected(self._history, seated) or 0)
         waits = debate.config.wait_for_people
-        return f"{len(list_answered(debate))} of {total} have answered in person." if waits else ""
+        return f"{count_agreed(debate)} of {total} have agreed in person." if waits else ""
 
     def _list_impossible_lines(self) -> Iterator[ImpossibleLine]:
         """Yield the planner's lines that break a limit or may, once for each kind and in an order that names nobody."""
@@ -339,12 +335,20 @@ class DebateView:
         return _UNREAD["failed"] if version < debate.progress.heard_version and has_failed(debate) else ""
 
 
+def _format_decision(resolution: Option) -> str:
+    """Return a resolution's decision as Markdown, which an intention is not."""
+    return escape_markdown(resolution.details) if resolution.is_intention else resolution.details
+
+
 def describe_firmness(closing: Result) -> str:
     """Return code's sentence on a closing that is no firm decision, or "" for one that is."""
     if closing.outcome == "cancelled":
         return "The question was cancelled."
     if closing.winner is None:
-        return f"Nothing was decided. {_explain_undecided(closing)}".strip()
+        lost = [
+            f"“{text}” does not hold again, since it clashes with the plan by now." for text in closing.not_restored
+        ]
+        return " ".join(["Nothing was decided.", *lost, _explain_undecided(closing)]).strip()
     best_guess = "Best guess: the views of some are not known." if closing.is_best_guess else ""
     return f"{_describe_pending(closing)} {best_guess}".strip()
 

@@ -1,19 +1,20 @@
 """What a room's closing adds to its project's plan: the lines of what it adopts, each with one lifetime."""
 
-from collections import defaultdict
 from collections.abc import Collection, Sequence
 from copy import replace
 from datetime import datetime
 from typing import NamedTuple
 
 from negotiation.room_state.ending import RoundEnd
+from negotiation.room_state.state import RoomHistory
 from parley.events.project import PlanAmended
 from parley.identity import derive_id
-from parley.options import Facts, Option, join_facts
+from parley.options import Facts, Option
 from parley.plan import Decision, Lifetime, PlanLine, ProjectPlan
-from parley.rooms.card import word_points
 from parley.rooms.config import RoomConfig
+from parley.rooms.parts import split_resolution
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import ProposalSubmitted
 
 
 class _Part(NamedTuple):
@@ -23,38 +24,43 @@ class _Part(NamedTuple):
     facts: Facts
     is_for_occasion: bool
 
-    @property
-    def lifetime(self) -> Lifetime:
-        """What follows from its facts, or else from what its writer said of it."""
+    def find_lifetime(self, *, is_one_off: bool) -> Lifetime:
+        """Return what follows from its facts, or else from what its writer said of it."""
         if self.facts.tasks:
             return "task"
         if self.facts.list_recurring_costs():
             return "stands"
+        if is_one_off and not self.facts.meetings:
+            return "one_off"
         return "occasion" if self.facts.meetings or self.facts.dishes or self.is_for_occasion else "stands"
 
 
 def build_amendment(
-    config: RoomConfig, ending: RoundEnd, members: Collection[str], plan: ProjectPlan, at: datetime
+    history: RoomHistory, ending: RoundEnd, members: Collection[str], plan: ProjectPlan, at: datetime
 ) -> PlanAmended | None:
     """Return what a result that closes a room enters in the ledger, or None if it changes nothing.
 
-    If a challenge closes undecided, the challenged lines end, and those that they had replaced are added anew.
-    If none of them holds any more, the plan has moved on, and stays as it is.
+    If a challenge closes undecided, the challenged lines end, and those that they had replaced are added anew, unless
+    they clash. If none of them can end any more, the plan has moved on, and stays as it is.
 
     Args:
         members: The IDs of the people who have access to the room. It binds no others.
     """
+    config = history.get_config(history.current)
     result = ending.result
     question = config.question
     challenged = plan.find_decision(question.project_context.challenges)
-    adopted = [option for option in result.adopted if not option.keeps_plan]
+    adopted = [] if result.leaves_plan else [option for option in result.adopted if not option.keeps_plan]
     if not (adopted or challenged):
         return None
 
     is_debated = config.has_debate and bool(adopted)
     unanswered = [person for person in question.participants if person not in ending.answered]
+    texts = history.get_submissions().select(ProposalSubmitted)
     decision = Decision(
         room_id=question.room,
+        has_planner=config.has_planner,
+        request=texts[-1].fingerprint if config.asks_approval else "",
         title=config.short_title,
         headline=adopted[0].label
         if is_debated and config.complete_title(adopted[0].label) != config.short_title
@@ -68,16 +74,18 @@ def build_amendment(
         agreed=len(ending.agreed) if config.has_debate and result.adopted else None,
         settled=sorted(ending.settled),
         challengers=unanswered if is_debated and not challenged else (),
+        objectors=sorted(set(ending.answered).difference(ending.agreed)),
         lines=_list_lines(config, adopted, ending, members),
     )
     ends = result.ends
-    if challenged and challenged.holding and not result.adopted and result.outcome not in ("failed", "cancelled"):
-        decision = _restore_replaced(decision, challenged, plan)
-        ends = [line.id for line in challenged.holding]
+    if challenged and challenged.endable and not result.adopted and result.outcome not in ("failed", "cancelled"):
+        replaced = [line for line in plan.list_ended_by(challenged.room_id) if line.text not in result.not_restored]
+        decision = _restore_replaced(decision, replaced, plan)
+        ends = [line.id for line in challenged.endable]
 
-    holding = [id for id in ends if plan.lines[id].state == "holds"]
+    ending_now = [id for id in ends if plan.lines[id].can_end]
     resolved = challenged.room_id if challenged else None
-    return PlanAmended(decision=decision, ends=holding, settles=resolved, names=question.names)
+    return PlanAmended(decision=decision, ends=ending_now, settles=resolved, names=question.names)
 
 
 def _list_lines(
@@ -88,6 +96,7 @@ def _list_lines(
     result = ending.result
     meetings = result.winner.facts.meetings if result.winner else ()
     gone = set(question.participants).difference(members)
+    has_open_day = not (config.has_debate or meetings) and any(listed.kind == "times" for listed in question.lists)
 
     lines = []
     for option in adopted:
@@ -99,16 +108,15 @@ def _list_lines(
                 option=option.id,
                 text=part.text,
                 facts=part.facts.release_tasks(members),
-                lifetime=part.lifetime,
+                lifetime=part.find_lifetime(is_one_off=option.is_one_off or (has_open_day and part.is_for_occasion)),
                 absent=sorted(gone.union(*missing)),
             )
             lines.append(replace(line, is_offered=line.owner is not None and line.owner not in ending.agreed))
     return lines
 
 
-def _restore_replaced(decision: Decision, challenged: Decision, plan: ProjectPlan) -> Decision:
-    """Return a decision with a copy of each line that the `challenged` one had ended, for the people that it bound."""
-    replaced = [line for line in plan.lines.values() if line.ended_by == challenged.room_id]
+def _restore_replaced(decision: Decision, replaced: Sequence[PlanLine], plan: ProjectPlan) -> Decision:
+    """Return a decision with a copy of each `replaced` line, for the people whom that had bound."""
     sources = [plan.get_decision(line) for line in replaced]
     makers = {person for source in sources for person in source.makers}
 
@@ -135,16 +143,20 @@ def _derive_line_id(room: str, number: int) -> str:
 
 
 def _split_option(config: RoomConfig, option: Option) -> list[_Part]:
-    """Return the lines that adopting an option adds to the plan.
-
-    Finishing a task or an occasion finishes its whole line, so whatever outlives that gets a line of its own.
-    """
-    is_resolution = option.text.startswith(f"{option.label}\n\n")  # The remarks on a poll's option follow directly.
-    return _split_resolution(config, option) if is_resolution else _split_choice(config.question, option)
+    """Return the lines that adopting an option adds to the plan."""
+    if not option.text.startswith(f"{option.label}\n\n"):  # The remarks on a poll's option follow directly.
+        return _split_choice(config.question, option)
+    return [
+        _Part(point.describe(), facts, is_for_occasion) if point else _describe_alone(config.question, facts)
+        for point, facts, is_for_occasion in split_resolution(option, by_mediator=not config.is_plan)
+    ]
 
 
 def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
-    """Return a line for a poll's option, and one for each of its tasks. Of several lists, it names its own."""
+    """Return a line for a poll's option, and one for each of its tasks. Of several lists, it names its own.
+
+    Finishing a task or an occasion finishes its whole line, so whatever outlives that gets a line of its own.
+    """
     facts = option.facts
     dues = facts.list_recurring_costs() if facts.meetings or facts.tasks else ()
     own_lines = [_describe_alone(question, fact) for fact in Facts(tasks=facts.tasks, costs=dues).split()]
@@ -160,31 +172,5 @@ def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
     return [_Part(text, replace(rest, tasks=()), is_for_occasion=not is_lasting), *own_lines]
 
 
-def _split_resolution(config: RoomConfig, option: Option) -> list[_Part]:
-    """Return a line for each point of a resolution, with the facts that it states, and one for each other fact."""
-    facts = option.facts.split()
-    stated_in = dict(enumerate(option.stated_in))
-    taken = [stated_in.get(index) for index, fact in enumerate(facts) if fact.tasks or _is_group_meeting(fact)]
-
-    stated: defaultdict[int, list[Facts]] = defaultdict(list)
-    own_lines = []
-    points = [point.describe() for point in word_points(option, not config.is_plan)] or [option.label]
-    for index, fact in enumerate(facts):
-        number = stated_in.get(index, 0)
-        outlives_point = fact.list_recurring_costs() and number in taken
-        shares_point = fact.tasks and taken.count(number) > 1
-        if 0 < number <= len(points) and not (shares_point or outlives_point):
-            stated[number].append(fact)
-        else:
-            own_lines.append(_describe_alone(config.question, fact))
-
-    parts = [_Part(text, join_facts(stated[n]), n in option.for_occasion) for n, text in enumerate(points, 1)]
-    return [*parts, *own_lines]
-
-
 def _describe_alone(question: RoomQuestion, fact: Facts) -> _Part:
     return _Part(question.describe_facts(fact)[0], fact, is_for_occasion=True)
-
-
-def _is_group_meeting(fact: Facts) -> bool:
-    return any(len(meeting.people) != 1 for meeting in fact.meetings)

@@ -19,7 +19,7 @@ from parley.rooms.proposals import Proposal, announce, make_resolution
 _TIME_TO_CHALLENGE = timedelta(weeks=1)
 _EXPLANATION = (
     "A member who did not answer in person has challenged this decision, so you decide again. It holds meanwhile. "
-    "If you decide nothing, it ends, and anything that it had replaced holds again."
+    "If you decide nothing, it ends, and anything that it had replaced holds again, unless that clashes with the plan."
 )
 
 
@@ -31,7 +31,7 @@ def find_obstacle(decision: Decision, person: str | None, told_at: datetime | No
     """
     if person not in decision.challengers:
         return "Only a member who did not answer in person can challenge a debate's decision, and only once."
-    if not decision.holding:
+    if not decision.endable:
         return "Nothing of this decision holds any more."
     if told_at and told_at + _TIME_TO_CHALLENGE <= now:
         return "You read of this decision more than a week ago."
@@ -57,16 +57,16 @@ def build_challenge(config: RoomConfig, ledger: Ledger) -> list[NewEvent]:
     """
     question = config.question
     decision = ledger.read(question.asked_at).find_decision(question.project_context.challenges)
-    if decision is None or not (decision.challengers and decision.holding):
+    if decision is None or not (decision.challengers and decision.endable):
         raise RequestError("This decision can no longer be challenged.", 409, "Look at the plan again.")
     if decision.challenged_in:
         return []
 
-    points = "\n".join(f"- {escape_markdown(line.text)}" for line in decision.holding)
-    keep = make_resolution(KEEP_AS_IT_IS, points, join_facts([line.facts for line in decision.holding]))
+    points = "\n".join(f"- {escape_markdown(line.text)}" for line in decision.endable)
+    keep = make_resolution(KEEP_AS_IT_IS, points, join_facts([line.facts for line in decision.endable]))
     proposal = Proposal(resolution=replace(keep, keeps_plan=True), explanation=_EXPLANATION)
 
-    opening = build_opening(config)
+    opening = build_opening(replace(config, keepers=decision.list_agreed()))
     return [
         opening,
         replace(opening, key="challenged", event=ProposalMade(proposal=proposal)),

@@ -76,11 +76,18 @@ def check_due(due: date | None, today: date) -> None:
         raise RequestError("That day is past, or too far away.", 422, "Choose today or a later day.")
 
 
-def admit_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: datetime) -> PlanAmended | None:
-    """Return the entry that adds a member's task for themselves, or None if they have that open task already."""
+def admit_task(
+    plan: ProjectPlan, project: str, task: Task, owner: Person, now: datetime, replaces: str | None = None
+) -> PlanAmended | None:
+    """Return the entry that adds a member's task for themselves, or None if they have that open task already.
+
+    Args:
+        replaces: The ID of the line of which it is a rewording. Raises like `admit_deletion` for that.
+    """
     if find_own_task(plan, task):
         return None
 
+    ends = [_require_added(plan, replaces, owner.uid).id] if replaces else []
     id = derive_id("task", project, len(plan.decisions), task.model_dump_json()).hex
     facts = Facts(tasks=(task,))
     [text] = facts.describe(lambda _: owner.name, ZoneInfo(owner.timezone))
@@ -94,7 +101,28 @@ def admit_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: 
         makers=(owner.uid,),
         lines=(PlanLine(id=id[:12], room_id=id, text=text, facts=facts, lifetime="task"),),
     )
-    return PlanAmended(decision=decision, names={owner.uid: owner.name})
+    return PlanAmended(decision=decision, ends=ends, names={owner.uid: owner.name})
+
+
+def admit_deletion(plan: ProjectPlan, id: str, member: str) -> LineMarked | None:
+    """Return the mark by which a member deletes a task that they have added, or None if it has gone already.
+
+    Raises:
+        RequestError: The plan has no such task (404), or they did not add it, or it is somebody else's now (403).
+    """
+    is_gone = id in plan.lines and plan.lines[id].state == "ended" and plan.get_decision(plan.lines[id]).is_added
+    return None if is_gone else LineMarked(line=_require_added(plan, id, member).id, mark="deleted", member=member)
+
+
+def _require_added(plan: ProjectPlan, id: str, member: str) -> PlanLine:
+    """Return the line with this ID, if it is a task that a member has added, and that nobody else has taken."""
+    line = plan.lines.get(id)
+    if line is None or line.task is None or line.state == "ended":
+        raise RequestError("The plan has no such task.", 404, "Take the ID of its line from the plan.")
+    decision = plan.get_decision(line)
+    if not (decision.is_added and decision.makers == (member,) and line.owner in (member, None)):
+        raise RequestError("Only a task that you added for yourself is yours to change.", 403, "Ask the group.")
+    return line
 
 
 def find_own_task(plan: ProjectPlan, task: Task) -> PlanLine | None:

@@ -6,6 +6,7 @@ from datetime import datetime
 from negotiation.poll.answers import list_rows
 from negotiation.poll.lists import ListCount, ListDecision
 from negotiation.poll.state import Poll
+from negotiation.room_state.keeping import list_changes
 from negotiation.room_state.limits import ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import derive_id
@@ -70,10 +71,13 @@ class Count:
                 best_attended = count.list_best_attended()
 
         changes_plan = any(not option.keeps_plan for _, option, _ in self._picks)
+        ends = poll.question.project_context.ends if changes_plan else ()
+        leaves_plan = bool(ends) and not all(self._is_change(listed, option) for listed, option, _ in self._picks)
         return Result(
             outcome=self._find_outcome(),
             adopted=tuple(adopted for _, _, adopted in self._picks),
-            ends=poll.question.project_context.ends if changes_plan else (),
+            ends=() if leaves_plan else ends,
+            leaves_plan=leaves_plan,
             tally=tally,
             turnout=poll.count_turnout(self._members),
             provisional=bool(pending),
@@ -86,6 +90,37 @@ class Count:
             is_reading=any(twin_verdicts.is_reading for twin_verdicts in all_verdicts),
             awaits_text=any(twin_verdicts.awaits_text for twin_verdicts in all_verdicts),
         )
+
+    def require_yes(self) -> None:
+        """Let a planner's poll that is closing pick nothing, unless enough people have answered in person."""
+        if self._picks and not self._has_yes():
+            self._decisions = [decision.drop_picks("no_quorum") for decision in self._decisions]
+            self._picks = []
+
+    def _is_change(self, listed: OptionList, option: Option) -> bool:
+        """Return whether an option replaces the lines that its poll is about. A day that code has listed does."""
+        changes = list_changes(listed, self._poll.config)
+        return changes is None or option.label in changes or option in self._poll.round.days.get(listed.name, ())
+
+    def _has_yes(self) -> bool:
+        """Return whether more than half have marked or accepted all that is picked in person, as a planner needs.
+
+        Whoever has refused one of those options before must now be for it.
+        """
+        poll = self._poll
+        rows = {
+            option.id
+            for listed, picked, _ in self._picks
+            for option in (list_rows(listed) if listed.is_motion else [picked])
+        }
+        in_person = 0
+        for person in self._people:
+            answers = poll.get_answers(person)
+            in_person += rows <= {*answers.marks, *answers.accepted}
+            refused = [option for _, option, _ in self._picks if poll.get_verdict(person, option).was_refused]
+            if not all(answers.favours(option.id) for option in refused):
+                return False
+        return 2 * in_person > len(self._people)
 
     def _find_outcome(self) -> Outcome:
         """Return the room's outcome. It has a winner if any list has."""

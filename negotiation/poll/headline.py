@@ -16,7 +16,7 @@ REASONS_FOR_NONE: dict[Outcome, str] = {
     "no_options": "nobody has proposed anything",
     "all_vetoed": "there is no option that everybody can accept",
     "none_acceptable": "none of these options will do",
-    "no_quorum": "too few people and twins took part",
+    "no_quorum": "too few took part",
     "outdated": "another decision had already changed those lines of the plan",
     "incomplete": "the count is incomplete",
     "failed": "the poll stopped after repeated errors",
@@ -70,7 +70,8 @@ def state_poll_result(history: RoomHistory, result: Result) -> str:
     lists = result.tally.lists if result.tally else ()
     left = [counted.name for counted in lists if counted.outcome not in ("decided", "tied")]
     rest = f" Left open: {join_phrases(left)}." if left else ""
-    return f"{status}: {_label_result(history, result).removesuffix('.')}.{rest}"
+    unchanged = " That is not marked as a change, so the plan stays as it is." if result.leaves_plan else ""
+    return f"{status}: {_label_result(history, result).removesuffix('.')}.{rest}{unchanged}"
 
 
 def label_adopted(adopted: Sequence[Option]) -> str:

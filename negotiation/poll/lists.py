@@ -37,9 +37,9 @@ class ListDecision:
     adopted: Sequence[Option] = ()
     decisive: Collection[str] = ()
 
-    def drop_picks(self) -> ListDecision:
-        """Return it as a list that adopts nothing and is not left open, because another list has decided the matter."""
-        return ListDecision(replace(self.result, outcome="decided", picked=(), tied=(), note=""))
+    def drop_picks(self, outcome: Outcome = "decided") -> ListDecision:
+        """Return it as a list that adopts nothing. By default it is not left open: another list has decided it."""
+        return ListDecision(replace(self.result, outcome=outcome, picked=(), tied=(), note=""))
 
 
 class ListCount:

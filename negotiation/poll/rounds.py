@@ -73,13 +73,18 @@ class PollRound:
             await self._judge_news()
             await self._break_deadlocks()
 
-        result = await self._count()
+        count = await self._count()
+        result = count.build_result()
         if self._find_close_reason(result) and await self._renew_verdicts():
-            result = await self._count()
+            count = await self._count()
+            result = count.build_result()
         if self._is_superseded():
             raise RoundSuperseded
 
         closed_by = self._find_close_reason(result)
+        if closed_by and self._config.has_planner:
+            count.require_yes()
+            result = count.build_result()
         if self._config.is_secret and closed_by is None:
             result = replace(result, questions=list(ask_blindly(self._read_poll())))
 
@@ -277,11 +282,11 @@ class PollRound:
 
     # The count
 
-    async def _count(self) -> Result:
+    async def _count(self) -> Count:
         poll = self._read_poll()
         count = partial(Count, poll, self._journal.clock.now(), self._members)
         has_tasks = any(listed.kind == "tasks" for listed in poll.question.lists)
-        return (await asyncio.to_thread(count) if has_tasks else count()).build_result()
+        return await asyncio.to_thread(count) if has_tasks else count()
 
     def _find_close_reason(self, result: Result) -> CloseReason | None:
         return find_close_reason(self._history, result, has_all_answers=self._has_all_answers(result))

@@ -52,7 +52,7 @@ class PollView(VisibleRoom):
                 self._publish_list(listed, results.get(listed.name), voters) for listed in self.poll.question.lists
             ),
             ends=tuple(EndedLine(id=id) for id in config.question.project_context.ends if not self.reader.is_guest),
-            ends_heading=describe_change(config.question.lists) if config.question.project_context.ends else "",
+            ends_heading=describe_change(config) if config.question.project_context.ends else "",
             voters=voters,
             rule=config.rule,
             quorum=config.quorum,

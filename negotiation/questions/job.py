@@ -37,7 +37,9 @@ class LlmParser(QuestionParser):
 
         # People can vote on listed options, also during an outage.
         unused = ("any time, price or rule, since the LLM could not read them",)
-        return replace(take_as_given(request), unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
+        given = take_as_given(request)
+        lists = [replace(listed, changes=listed.changes or ()) for listed in given.lists]  # One may mean "No change".
+        return replace(given, lists=lists, unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
 
 
 class PlannerProposalParser(QuestionParser):

@@ -41,7 +41,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     question = config.question
     notes = list(_describe_terms(question))
     if count := len(question.project_context.ends):
-        change = "it is opened to change" if config.has_debate else describe_change(question.lists)
+        change = "it is opened to change" if config.has_debate else describe_change(config)
         notes.append(f"{change} {count} {'line' if count == 1 else 'lines'} of the plan")
     notes += [f"check: {warning}" for option in question.options for warning in _find_warnings(option, question)]
     if question.period is None and any(listed.kind == "tasks" for listed in question.lists):

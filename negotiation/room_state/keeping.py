@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from copy import replace
 
 from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, Option, OptionList, make_option
+from parley.rooms.config import RoomConfig
 
 _KEEP = replace(make_option(KEEP_AS_IT_IS), keeps_plan=True)
 KEEPING_LIST = OptionList(name="instead of a change", options=(_KEEP,))
@@ -37,8 +38,24 @@ def _find_own(listed: OptionList, options: Sequence[Option]) -> Option | None:
     return None
 
 
-def describe_change(lists: Sequence[OptionList]) -> str:
-    """Return the heading for the lines that a poll with these lists is about."""
+def list_changes(listed: OptionList, config: RoomConfig) -> Sequence[str] | None:
+    """Return the labels of a list's options that replace the lines which its poll is about. None: all but keeping.
+
+    Without an LLM, code cannot tell "No change" from a change, so only the organiser's marks count.
+    """
+    return listed.changes or () if config.is_read_offline else listed.changes
+
+
+def describe_change(config: RoomConfig) -> str:
+    """Return the heading for the lines that a poll is about."""
+    lists = config.question.lists
+    marked = [list_changes(listed, config) for listed in lists if listed.options or listed.kind != "times"]
+    if any(labels is not None for labels in marked):
+        quoted = [f"“{label}”" for labels in marked for label in labels or ()]
+        return (
+            f"Only {' or '.join(quoted)} would replace" if quoted else "No option is marked as a change, so none ends"
+        )
+
     listed, keep = next((each, one) for each in offer_to_keep(lists) for one in each.options if one.keeps_plan)
     if listed.is_motion:
         return "“No” keeps it as it is, and “Yes” would replace"

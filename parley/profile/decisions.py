@@ -13,6 +13,9 @@ NOT_CHOSEN_SCORE = 1.5
 WHOLE_PROPOSAL = "#"
 """Ends the subject of an agreement to a debate's proposal, which is about no list."""
 
+REFUSAL = "#refused:"
+"""Stands between a room and the ID of a proposal in the subject of an objection to that."""
+
 USUAL_STRENGTH = 0.8
 """The strength of a choice that was never corrected."""
 
@@ -100,6 +103,11 @@ class OwnChoice(Value):
     def is_about_whole(self) -> bool:
         """Whether it accepts a debate's proposal as a whole, which shows no liking for any part of it."""
         return self.is_agreement and self.subject.endswith(WHOLE_PROPOSAL)
+
+    @property
+    def is_refusal(self) -> bool:
+        """Whether it is an objection to a planner's proposal, or to what has been adopted without the person."""
+        return REFUSAL in self.subject or self.review == "objected"
 
     @property
     def shows_values(self) -> bool:

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import Amount, Category, Currency, Price, PriceUnit
+from parley.attributes import PAID_ONCE, Amount, Category, Currency, Price, PriceUnit
 from parley.options import MAX_FIXED_PERIOD, Meeting
 from parley.profile.base import Edge, ExtractedClaim, HardOrSoftLimit, make_key, parse_amount
 
@@ -64,7 +64,6 @@ class MaxPrice(ExtractedClaim):
         return PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category, soft=self.more.soft)
 
 
-_PAID_ONCE = ("person", "household", "group")
 _UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "month": 30, "year": 365}
 _TIMES_A_YEAR: dict[PriceUnit | None, int] = {"week": 52, "month": 12, "year": 1}
 _WHOLE_DAY = timedelta(hours=20)
@@ -84,7 +83,7 @@ def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting]
         meetings: Those of its option. If there is one, its length converts a price per unit of time.
         people: How many share a price for the group, at least 1.
     """
-    wants_total = unit in _PAID_ONCE
+    wants_total = unit in PAID_ONCE
     if price.per == unit or not price.amount or (price.per is None and wants_total):
         return price.amount
     if price.per == "household":  # Nobody has said how many households there are, or who shares the price in each.
@@ -104,7 +103,7 @@ def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting]
 
 def _count_units(unit: PriceUnit | None, meetings: Sequence[Meeting], nights: int | None) -> Decimal | None:
     """Count how often a price per `unit` is paid, or return None if neither a meeting nor the stated `nights` tell."""
-    if unit is None or unit in _PAID_ONCE:
+    if unit is None or unit in PAID_ONCE:
         return Decimal(1)
     if unit == "night" and nights:
         return Decimal(nights)

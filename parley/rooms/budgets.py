@@ -1,53 +1,124 @@
-"""Compare an option's costs with the budgets of its question and its project. A project's other rules are prose."""
+"""Compare an option's costs with the budgets of its question and its project. A project's other rules are prose.
 
-from collections.abc import Mapping, Sequence
+A budget for a period or in total also counts the costs that the plan has. One that is paid once falls on the day of
+its decision's first meeting, or else on that of its adoption.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 
-from parley.attributes import Price
-from parley.context import ProjectBudget
-from parley.options import Expense, Facts, Option
+from parley.attributes import PAID_ONCE, Price, PriceUnit
+from parley.context import BudgetPeriod, CitedBudget
+from parley.options import Expense, Facts, Meeting, Option, join_facts
+from parley.plan import ProjectPlan
 from parley.profile.money import find_least_amount, sum_recurring
 from parley.rooms.question import RoomQuestion
 
 _HIDDEN_BUDGET = "The project's budget"
+_LENGTHS: dict[PriceUnit | None, timedelta] = {
+    "week": timedelta(weeks=1),
+    "month": timedelta(days=365 / 12),
+    "year": timedelta(days=365),
+}
 
 
 def find_broken_budget(question: RoomQuestion, option: Option) -> str:
-    """Return the text of a budget that an option's shared costs certainly exceed, or "".
+    """Return the text of a budget that an option's costs certainly exceed, or "".
 
     In a room that admits guests, the text gives neither the words nor the amount of a project's budget.
     """
-    if question.budget and _sum_costs(option, question.budget, question.participants) > question.budget.amount:
-        return ProjectBudget(limit=question.budget).describe()
+    people = len(question.participants)
+    if question.budget and _sum_shared(option.facts, question.budget, people) > question.budget.amount:
+        return f"Budget: at most {question.budget.description}"
 
     is_listed = option.keeps_plan or any(listed.id == option.id for listed in question.options)
     ends = question.project_context.ends if is_listed else option.ends  # A resolution ends only what it names.
     for budget in question.project_context.budgets:
-        spent = sum(amount for line, amount in budget.spent.items() if line not in ends)
-        added = _sum_costs(option, budget.limit, question.participants)
-        if added and spent + added > budget.limit.amount:
+        if any(amount > budget.limit.amount for amount in _list_totals(budget, option.facts, people, ends)):
             return _HIDDEN_BUDGET if question.admits_guests else budget.quote
     return ""
 
 
-def measure_spending(lines: Mapping[str, Facts], limit: Price) -> dict[str, Decimal]:
-    """Return by ID what the shared recurring costs of a plan's lines take of a limit per week, month or year."""
+def add_spending(budget: CitedBudget, plan: ProjectPlan, now: datetime) -> CitedBudget:
+    """Return a budget with what the plan's costs take of it. Those of ended lines count no more."""
+    if budget.period == "decision":
+        return budget
+
+    present = _begin_period(budget.period, now.astimezone(UTC).date())
     spent = {}
-    for id, facts in lines.items():
-        prices = _list_shared_prices(facts.list_recurring_costs(), limit)
-        if amount := sum_recurring(prices, limit.per):
-            spent[id] = amount
-    return spent
+    spent_in: dict[date, dict[str, Decimal]] = {present: {}}
+    for line in plan.lines.values():
+        if line.facts.costs and line.state != "ended":
+            decision = plan.get_decision(line)
+            meetings = join_facts([other.facts for other in decision.lines]).meetings  # such as the nights of a stay
+            facts = replace(line.facts, meetings=meetings)
+            each_time, once = _measure(budget, facts, len(decision.makers), now - decision.decided_at)
+            first_day = _begin_period(budget.period, _date_cost(meetings, decision.decided_at.astimezone(UTC).date()))
+            if each_time:
+                spent[line.id] = each_time
+            if once and first_day >= present:
+                spent_in.setdefault(first_day, {})[line.id] = once
+    return replace(budget, spent=spent, spent_in=spent_in)
 
 
-def _sum_costs(option: Option, limit: Price, people: Sequence[str]) -> Decimal:
-    """Return the least that an option's shared costs add up to, in the unit of a limit."""
-    total = Decimal(0)
-    for price in _list_shared_prices(option.facts.costs, limit):
-        total += find_least_amount(price, limit.per or "group", option.facts.meetings, len(people))
-    return total
+def _list_totals(budget: CitedBudget, facts: Facts, people: int, ends: Sequence[str]) -> Iterator[Decimal]:
+    """Yield what would be spent in each period to which these facts add a cost, once the lines `ends` have gone."""
+    if budget.period == "decision":
+        yield _sum_shared(facts, budget.limit, people)
+        return
+
+    def add_up(amounts: Mapping[str, Decimal]) -> Decimal:
+        return sum((amount for line, amount in amounts.items() if line not in ends), Decimal(0))
+
+    each_time, once = _measure(budget, facts, people)
+    own = _begin_period(budget.period, _date_cost(facts.meetings, min(budget.spent_in, default=date.min)))
+    for first_day in {own, *budget.spent_in}:
+        if added := each_time + (once if first_day == own else 0):
+            yield added + add_up(budget.spent) + add_up(budget.spent_in.get(first_day, {}))
 
 
-def _list_shared_prices(costs: Sequence[Expense], limit: Price) -> list[Price]:
-    """Return the prices that everybody pays. Those in another currency than a limit's are left out."""
-    return [cost.price for cost in costs if not cost.people and len({cost.price.currency, limit.currency} - {None}) < 2]
+def _measure(budget: CitedBudget, facts: Facts, people: int, age: timedelta = timedelta()) -> tuple[Decimal, Decimal]:
+    """Return the least that some costs take of a budget in every period, and what they take once.
+
+    Args:
+        people: How many share them.
+        age: For how long they have held. Of a total, a recurring cost takes the payments that have been due.
+    """
+    unit = budget.limit.per or "group"
+    unit = unit if unit in PAID_ONCE else "person"
+    each_time = once = Decimal(0)
+    for cost in facts.costs:
+        if not _is_comparable(cost, budget.limit) or (cost.people and unit != "group"):
+            continue
+        price = cost.price
+        payers = len(cost.people) or people
+        if price.per not in _LENGTHS:
+            once += find_least_amount(price, unit, facts.meetings, payers)
+        elif budget.period == "total":
+            once += price.amount * (1 + age // _LENGTHS[price.per]) * (payers if unit == "group" else 1)
+        elif budget.period != "decision":
+            each_time += sum_recurring([price], budget.period) * (payers if unit == "group" else 1)
+    return each_time, once
+
+
+def _date_cost(meetings: Sequence[Meeting], adopted_on: date) -> date:
+    return max(adopted_on, min((meeting.start.date() for meeting in meetings), default=adopted_on))
+
+
+def _begin_period(period: BudgetPeriod, day: date) -> date:
+    """Return the first day of the calendar week, month or year that has a day. A total has only one period."""
+    firsts = {"week": day - timedelta(days=day.weekday()), "month": day.replace(day=1), "year": date(day.year, 1, 1)}
+    return firsts.get(period, date.min)
+
+
+def _sum_shared(facts: Facts, limit: Price, people: int) -> Decimal:
+    """Return the least that the costs which everybody pays add up to, in the unit of a limit."""
+    shared = [cost.price for cost in facts.costs if not cost.people and _is_comparable(cost, limit)]
+    return sum((find_least_amount(price, limit.per or "group", facts.meetings, people) for price in shared), Decimal(0))
+
+
+def _is_comparable(cost: Expense, limit: Price) -> bool:
+    """Return whether a cost is not in another currency than a limit."""
+    return len({cost.price.currency, limit.currency} - {None}) < 2

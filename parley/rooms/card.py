@@ -1,6 +1,5 @@
 """What a reader is shown of a proposal. The page, the bot, mail, the terminal and the library only format it."""
 
-from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from copy import replace
 from dataclasses import dataclass
@@ -9,11 +8,12 @@ from functools import partial
 from itertools import zip_longest
 from zoneinfo import ZoneInfo
 
-from parley.options import Facts, Option, Task, split_lines
+from parley.options import Facts, Option, Task
 from parley.rooms.config import shorten_title
-from parley.rooms.public_debate import CardButton, CardLine, EndedLine, OwnAnswer, ProposalCard, group_lines
+from parley.rooms.parts import split_resolution
+from parley.rooms.public_debate import STAYS, CardButton, CardLine, EndedLine, OwnAnswer, ProposalCard, group_lines
 from parley.rooms.question import RoomQuestion
-from parley.text.points import Point, read_points
+from parley.text.points import Point
 from parley.text.words import split_words
 
 _MAX_DROPPED_LINES = 6
@@ -44,7 +44,7 @@ class CardReader:
         person: Their ID, if they take part.
         own: Their answer and their twin's view, if they take part.
         missed: The numbers, from 1, of the meetings that go ahead without them.
-        plan: The lines of the project's plan that any version ends, if they may read it.
+        plan: The lines of the project's plan that the room is about, if they may read it.
     """
 
     zone: ZoneInfo
@@ -71,14 +71,14 @@ def build_card(
         earlier: The version to compare it with, or else itself. Only whoever answered another one gets marked lines.
         title: What it is and whose, such as "The agent's proposal".
         notice: Why it is not firm, if it is not.
-        by_mediator: As for `word_points`.
+        by_mediator: As for `split_resolution`.
     """
     own = reader.own if takes_answers else None
     person = reader.person if own else None  # Of a closed room, the plan says what is whose.
-    lines, before = (_list_lines(question, version, reader, person, by_mediator) for version in (resolution, earlier))
+    compared = resolution if earlier.keeps_plan else earlier  # That only quoted the plan, so nothing of it is dropped.
+    lines, before = (_list_lines(question, version, reader, person, by_mediator) for version in (resolution, compared))
     marked = _mark_changes(lines, before)
-    is_revision = own and own.is_asked_again and not earlier.keeps_plan  # "Keep it as it is" only quoted the plan.
-    headline, *lines = marked if is_revision else lines
+    headline, *lines = marked if own and own.is_asked_again else lines
 
     text = [headline.describe()]
     for heading, section in group_lines(lines):
@@ -94,16 +94,6 @@ def build_card(
     return _add_own_part(card, reader.own, takes_answers) if reader.own else card
 
 
-def word_points(resolution: Option, by_mediator: bool) -> list[Point]:
-    """Return a resolution's points as its card and the plan word them.
-
-    The mediator is asked for rows that can be read alone. Anybody else's keep their columns, which may reverse them.
-    """
-    tasks = [number for number, fact in zip(resolution.stated_in, resolution.facts.split(), strict=False) if fact.tasks]
-    points = enumerate(read_points(resolution.details), 1)
-    return [point.drop_columns(is_task=number in tasks) if by_mediator else point for number, point in points]
-
-
 def describe_own_facts(question: RoomQuestion, facts: Facts, zone: ZoneInfo, person: str) -> list[str]:
     """Return a line for each fact that asks something of a `person`, as in "Book the flat: 3 h · due Fri 19 Jun"."""
     described = [_describe_fact(question, fact, zone, person) for fact in replace(facts, dishes=()).split()]
@@ -112,10 +102,10 @@ def describe_own_facts(question: RoomQuestion, facts: Facts, zone: ZoneInfo, per
 
 def repeats_headline(resolution: Option) -> bool:
     """Return whether a headline only says what its decision begins with, as that of a planner's intention does."""
-    points = read_points(resolution.details)
-    if not points or points[0].heading or points[0].columns:
+    point = split_resolution(resolution, by_mediator=False)[0].point
+    if point is None or point.heading or point.columns:
         return False
-    is_first_point = resolution.label.removesuffix(".") == points[0].describe().removesuffix(".")
+    is_first_point = resolution.label.removesuffix(".") == point.describe().removesuffix(".")
     return is_first_point or resolution.label == shorten_title(resolution.details)
 
 
@@ -140,33 +130,22 @@ def _add_own_part(card: ProposalCard, own: OwnAnswer, takes_answers: bool) -> Pr
 def _list_lines(
     question: RoomQuestion, resolution: Option, reader: CardReader, person: str | None, by_mediator: bool
 ) -> list[CardLine]:
-    """Return the headline, each point with the facts that it states, the other facts, and the lines that end."""
-    points = word_points(resolution, by_mediator)
-    stated_in = dict(enumerate(resolution.stated_in))
-    if _loses_words(resolution.details, read_points(resolution.details)):
-        points = [Point(cells=(line,)) for line in split_lines(resolution.details)]
-        stated_in = {}
-
-    stated: defaultdict[int, list[_Fact]] = defaultdict(list)
-    for index, fact in enumerate(resolution.facts.split()):
-        is_asked = not (fact.meetings and index + 1 in reader.missed)
-        described = _describe_fact(question, fact, reader.zone, person if is_asked else None)
-        number = stated_in.get(index, 0)
-        stated[number if number <= len(points) else 0].append(described)
-
+    """Return the headline, each line that adoption would add to the plan, and then those that end or stay."""
+    missed = [meeting for number, meeting in enumerate(resolution.facts.meetings, 1) if number in reader.missed]
     lines = [] if repeats_headline(resolution) else [CardLine(text=resolution.label)]
-    lines += [_join_point(point, stated[number]) for number, point in enumerate(points, 1)]
-    apart = "Also" if lines[-1].heading else ""
-    lines += [_join_point(Point(heading=apart, cells=(fact.label,)), [fact]) for fact in stated[0]]
-    ended = [line for line in reader.plan if line.id in resolution.ends]
-    return lines + [CardLine(heading="This ends", text=line.text, ended=line) for line in ended]
+    for part in split_resolution(resolution, by_mediator=by_mediator):
+        facts = [
+            _describe_fact(question, fact, reader.zone, None if set(fact.meetings) & set(missed) else person)
+            for fact in part.facts.split()
+        ]
+        point = part.point or Point(heading="Also" if lines[-1].heading else "", cells=(facts[0].label,))
+        lines.append(_join_point(point, facts))
 
-
-def _loses_words(markdown: str, points: Sequence[Point]) -> bool:
-    """Return whether its points lack a letter or a digit of a text, such as a heading with nothing under it."""
-    headings = {" ".join([point.heading, *point.columns]) for point in points}
-    shown = "".join([*headings, *(point.number + "".join(point.cells) for point in points)])
-    return bool(Counter(filter(str.isalnum, markdown)) - Counter(shown))
+    asked = () if resolution.keeps_plan else question.project_context.ends  # "Keep it as it is" quotes them itself.
+    ending = [line for line in reader.plan if line.id in resolution.ends]
+    staying = [line for line in reader.plan if line.id in asked and line not in ending and not line.note]
+    lines += [CardLine(heading="This ends", text=line.text, ended=line) for line in ending]
+    return lines + [CardLine(heading=STAYS, text=line.text) for line in staying]
 
 
 @dataclass(frozen=True)
@@ -235,7 +214,7 @@ def _join_point(point: Point, facts: Sequence[_Fact]) -> CardLine:
 def _mark_changes(lines: Sequence[CardLine], before: Sequence[CardLine]) -> list[CardLine]:
     """Return the lines with their marks, and then those that have gone. A line that resembles one is changed."""
     kept = set(lines).intersection(before)
-    gone = [line for line in before if line not in kept]
+    gone = [line for line in before if line not in kept and line.heading != STAYS]  # That one now ends.
     if len(gone) > _MAX_DROPPED_LINES:  # The new text is then the shorter read.
         gone = [CardLine(text=f"{len(gone)} lines of the earlier version")]
 
@@ -244,7 +223,7 @@ def _mark_changes(lines: Sequence[CardLine], before: Sequence[CardLine]) -> list
         old = max(gone, key=partial(_compare, line), default=None)
         if line in kept:
             marked.append(line)
-        elif old and _compare(line, old) > 1 / 2:
+        elif old and line.heading != STAYS and _compare(line, old) > 1 / 2:
             gone.remove(old)
             was = [part for part in old.list_parts() if part not in line.list_parts()]
             marked.append(replace(line, mark="changed", was=" · ".join(was)))

@@ -25,6 +25,7 @@ _NOT_HASHED = (
     "asks_approval",
     "by_planner",
     "is_sealed",
+    "keepers",
     "guessing",
     "mode",
     "title",
@@ -117,6 +118,7 @@ class RoomConfig(RoomTerms):
         asks_approval: The room puts that proposal to the people by itself, unless its check stops it.
         by_planner: It was opened with a planner's token.
         is_sealed: No planner may read it until it has closed, since too many proposals were impossible.
+        keepers: In a challenge, who had agreed to its lines in person. Never published.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -138,6 +140,7 @@ class RoomConfig(RoomTerms):
     asks_approval: bool = Field(default=False, exclude_if=lambda asks: not asks)
     by_planner: bool = False
     is_sealed: bool = Field(default=False, exclude_if=lambda is_sealed: not is_sealed)
+    keepers: tuple[PersonId, ...] = Field(default=(), exclude_if=lambda people: not people)
     question: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)

@@ -48,6 +48,16 @@ class AgreementFeedback:
 
 
 @dataclass(frozen=True)
+class RefusalFeedback:
+    """A person objects to the `resolution` of a planner's room or of a challenge, or that `is_lifted`."""
+
+    person: str
+    question: RoomQuestion
+    resolution: Option
+    is_lifted: bool
+
+
+@dataclass(frozen=True)
 class PredictionFeedback:
     """A person's own `answer` shows whether their twin was right. Only their first on each `subject` counts.
 
@@ -76,4 +86,4 @@ class ReviewFeedback:
     sure: int | None
 
 
-type Feedback = ReviewFeedback | VoteFeedback | LimitFeedback | AgreementFeedback | PredictionFeedback
+type Feedback = ReviewFeedback | VoteFeedback | LimitFeedback | AgreementFeedback | RefusalFeedback | PredictionFeedback

@@ -15,9 +15,9 @@ Outcome = Literal[
 """How a round, or one list of a poll, ended. The first two outcomes have a winner.
 
 `tied`: a random tie-break chose it. `none_acceptable`: each option is past, over budget or refused by most.
-`all_vetoed`: somebody cannot have each of the others. `incomplete`: there may be a winner, but the LLM gave no answer,
-or the solver's search was cut short. `outdated`: a debate's proposal is past or changed as the room closed, or another
-room has ended a line of the plan that this one would end.
+`all_vetoed`: somebody cannot have each of the others. `no_quorum`: too few took part, or said yes to a planner.
+`incomplete`: there may be a winner, but the debate is still open, the LLM gave no answer, or the solver's search was
+cut short. `outdated`: a debate's proposal is past or changed as the room closed, or the plan has changed against it.
 `failed`: the room stopped after server errors.
 """
 
@@ -34,10 +34,12 @@ class Turnout(Value):
     """How many people have `answered` in person. Every reader sees all of it.
 
     `expected` is the number at which the room closes, without those who have left. None: no number closes it.
+    A debate `counts` only those who have agreed, so that an objection looks like silence.
     """
 
     answered: int
     expected: int | None
+    counts: Literal["answered", "agreed"] = "answered"
 
     @property
     def is_complete(self) -> bool:
@@ -47,7 +49,7 @@ class Turnout(Value):
     def describe(self) -> str:
         """Return a phrase such as "1 of 4 has answered" or "2 have answered"."""
         share = f"{self.answered} of {self.expected}" if self.expected else str(self.answered)
-        return f"{share} {'has' if self.answered == 1 else 'have'} answered"
+        return f"{share} {'has' if self.answered == 1 else 'have'} {self.counts}"
 
 
 PendingReason = Literal["limit", "absent", "unused", "unread"]

@@ -23,7 +23,9 @@ class Proposal(Value):
         dissent: What stands against it or is still open, in Markdown. Only this changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
         diff: The change that a planner's resolution sums up. Twins and people see it, and the plan does not get it.
-        implied_ends: Those of the resolution's `ends` that were read from a planner's text, which did not name them.
+        implied_ends: Where the resolution's `ends` differ from those that a planner has named: the lines that were read
+            from its text, and the named ones that have gone since.
+        plan_version: The `ProjectBriefing.plan_version` in which its `ends` were looked for.
     """
 
     resolution: Option
@@ -33,6 +35,7 @@ class Proposal(Value):
     picks: tuple[str, ...] = ()
     diff: str = Field(default="", exclude_if=lambda diff: not diff)
     implied_ends: tuple[str, ...] = Field(default=(), exclude_if=lambda ends: not ends)
+    plan_version: int = Field(default=0, exclude_if=lambda version: not version)
 
     def explain(self) -> str:
         """Return the whole explanation in Markdown."""

@@ -179,6 +179,7 @@ class PublicResult(Public):
     """The result of one round, as typed values. The record has it in words.
 
     Attributes:
+        round: From 1. It is 0 while a debate is open, since every private answer starts a round too.
         winner: All that is adopted, as one option. A debate has none until it closes.
         adopted: Its parts: in a poll, what each list picks, and each task with its owner.
         provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.

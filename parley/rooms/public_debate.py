@@ -16,6 +16,10 @@ from parley.rooms.verdicts import LimitKind
 DebateResponse = Literal["none", "agreed", "objected", "delegated", "settled"]
 TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
 CardButton = Literal["agree", "object", "delegate"]
+RequestAnswer = Literal["go", "wait", "stop"]
+
+STAYS = "This stays"
+"""The heading of the lines that a room was opened to change, and that its proposal leaves as they are."""
 
 _MARKS = {"added": "New: ", "changed": "Changed: "}
 
@@ -49,7 +53,7 @@ class ShownProposal(Public):
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
     picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
     ends: tuple[EndedLine, ...] = Field(description="The lines of the project's plan that end with its adoption.")
-    is_vetoed: bool = Field(description="It is not possible for somebody.")
+    is_vetoed: bool = Field(description="The twins' check has found it not possible for somebody.")
     is_provisional: bool = Field(description="It may not be possible for somebody.")
 
 
@@ -76,7 +80,7 @@ class CardLine(Public):
 
     def quote(self) -> str:
         """Return it for an excerpt, in which only its heading would say that it ends or has gone."""
-        if self.ended or self.mark == "removed":
+        if self.ended or self.heading == STAYS or self.mark == "removed":
             return f"{self.heading}: {replace(self, mark='kept').describe()}"
         return self.describe()
 
@@ -127,6 +131,13 @@ class OwnAnswer(Public):
     objection: str = Field(description="Your twin's objection, to edit and send as your own.")
     questions: tuple[Question, ...] = Field(description="What you are asked in private.")
     notice: str = Field(default="", description="Why the mediator has not read your words, if so. Otherwise empty.")
+
+
+class Approval(Public):
+    """The answer to a planner's request for approval, as things stand."""
+
+    answer: RequestAnswer
+    advice: str = Field(description="Why that is the `answer`, and what the planner is to do.")
 
 
 class PublicDebate(Public):

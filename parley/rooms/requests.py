@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 from copy import replace
-from typing import Annotated
+from typing import Annotated, Self
 
-from pydantic import Field, StringConstraints
+from pydantic import Field, StringConstraints, model_validator
 
 from parley.identity import Title
 from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, Facts, ListKind, Option, OptionList, make_option
@@ -43,6 +43,20 @@ class ListRequest(Value):
     )
     picks: int | None = Field(default=None, ge=1, le=MAX_OPTIONS, description="How many of the best options it takes.")
     takes_ideas: bool | None = Field(default=None, description="Whether twins and people may add options.")
+    changes: tuple[OptionText, ...] | None = Field(
+        default=None,
+        max_length=MAX_OPTIONS,
+        description="In a poll with `ends`: the labels of the options that replace those lines. Any other winner "
+        "leaves the plan as it is. By default the LLM reads that, and without one no option does.",
+    )
+
+    @model_validator(mode="after")
+    def _check_changes(self) -> Self:
+        """Reject a change that is not among the options."""
+        labels = {option.to_option().label for option in self.list_options()}
+        if unknown := [label for label in self.changes or () if label not in labels]:
+            raise ValueError(f"{unknown[0]!r} is in `changes`, but is not the label of an option")
+        return self
 
     def list_options(self) -> list[OptionRequest]:
         """Return its options, also those that are given as a bare text."""

@@ -69,6 +69,8 @@ class Result(Value):
         best_attended: If no time suits everybody, what the organiser may accept, best first.
         absent: Who stays away from a meeting of the `winner`, by its number from 1. They are not booked.
         ends: The IDs of the lines of the plan that end if it closes the room.
+        leaves_plan: A poll about lines of the plan has a winner that is not marked as a change, so nothing changes.
+        not_restored: If a challenge closes undecided, the texts of the replaced lines that clash with the plan by now.
         llm_failure: Why the count lacks an answer of the LLM.
         is_reading: A twin was still reading its person's text.
         awaits_text: Some of that is a message or a few files, and not a long history.
@@ -89,6 +91,8 @@ class Result(Value):
     is_reading: bool = False
     awaits_text: bool = False
     ends: tuple[str, ...] = ()
+    leaves_plan: bool = Field(default=False, exclude_if=lambda leaves: not leaves)
+    not_restored: tuple[str, ...] = Field(default=(), exclude_if=lambda texts: not texts)
 
     @property
     def winner(self) -> Option | None:

@@ -5,6 +5,7 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.identity import derive_id
 from parley.options import Option, OptionList
 from parley.records import Value
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
@@ -80,6 +81,7 @@ class ProposalSubmitted(Value):
     Attributes:
         ends: The IDs of the lines of the project's plan that it ends.
         diff: The change that its text sums up, if any.
+        is_intention: It is the plain text of a request for approval. Any other text is Markdown.
     """
 
     kind: Literal["plan"] = "plan"
@@ -88,6 +90,12 @@ class ProposalSubmitted(Value):
     text: str
     ends: tuple[str, ...] = ()
     diff: str = Field(default="", exclude_if=lambda diff: not diff)
+    is_intention: bool = Field(default=False, exclude_if=lambda is_intention: not is_intention)
+
+    @property
+    def fingerprint(self) -> str:
+        """A hash that is the same for each repeat of its text and its diff, however the text is spaced."""
+        return derive_id("request", " ".join(self.text.split()), self.diff.strip()).hex
 
 
 class RoomAnswer(Value):
@@ -234,10 +242,15 @@ class ContextChanged(_AboutRoom):
 
 
 class DeadlineChanged(_AboutRoom):
-    """The organiser chooses when the room closes at the latest."""
+    """The organiser chooses when the room closes at the latest. That also puts a planner's proposal to the people.
+
+    Attributes:
+        is_automatic: A request for approval has passed its check, and has put itself to the people.
+    """
 
     kind: Literal["deadline"] = "deadline"
     closes_at: AwareDatetime
+    is_automatic: bool = Field(default=False, exclude_if=lambda is_automatic: not is_automatic)
 
 
 class DeadlinePassed(_AboutRoom):

@@ -66,6 +66,7 @@ class Verdict(Value):
             Such a clash is no veto.
         is_skipped: The person cannot have this option, but does not veto it, because several options win and they can
             have another. An example is one meat dish on a shared menu, for a vegetarian.
+        was_refused: The person has objected to this before, in these words or in others.
         sure: For a debate's proposal, the chance in percent that the person would be content if the twin agreed without
             asking them.
         reason: One sentence that explains the verdict to the person. It is removed before a room gets the verdict.
@@ -79,6 +80,7 @@ class Verdict(Value):
     against: tuple[str, ...] = ()
     misses: tuple[int, ...] = ()
     is_skipped: bool = Field(default=False, exclude_if=lambda is_skipped: not is_skipped)
+    was_refused: bool = Field(default=False, exclude_if=lambda was_refused: not was_refused)
     sure: int | None = Field(default=None, ge=0, le=100, exclude_if=lambda sure: sure is None)
     reason: str = Field(default="", exclude_if=lambda reason: not reason)
 

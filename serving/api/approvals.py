@@ -1,14 +1,20 @@
 """A planner's request for approval: a proposal whose room puts itself to the people, unless its check stops it."""
 
 from copy import replace
+from itertools import count
 from typing import override
 
 from pydantic import ConfigDict, Field, field_validator
 
-from parley.identity import ProjectId
+from negotiation.debate.approval import answer_request, is_remembered, needs_new_check
+from negotiation.view import RoomView
+from parley.identity import ProjectId, derive_id, room_address
+from parley.plan import Decision, ProjectPlan
 from parley.rooms.config import shorten_title
+from parley.rooms.public_debate import EndedLine
 from parley.rooms.submissions import ProposalSubmitted
 from serving.api.operation import operation, route
+from serving.api.planner_checks import require_check
 from serving.api.plans import PlanIn, open_planner_room
 from serving.api.reports import RoomReport, get_room
 from serving.api.rooms import WaitSeconds
@@ -23,7 +29,7 @@ class ApprovalIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"project": "bbq", "intention": "Sort the menu A-Z."}]})
     project: ProjectId
-    intention: ShortText = Field(description="In plain words, with any cost. The plan gets it as it is.")
+    intention: ShortText = Field(description="In plain text, with any cost. The plan gets it as it is.")
     diff: FreeText = Field("", max_length=20_000, description="The change that `intention` sums up, or its main part.")
 
     @field_validator("intention")
@@ -44,7 +50,7 @@ class _Proposal(PlanIn):
 
     @override
     def to_submission(self) -> ProposalSubmitted:
-        return replace(super().to_submission(), diff=self.diff)
+        return replace(super().to_submission(), diff=self.diff, is_intention=True)
 
 
 @route("POST /approvals", errors=[400, 404, 409], core=True)
@@ -56,8 +62,66 @@ async def request_approval(
 
     The twins check it. Unless that stops it, those people are asked whose twins have not settled it, also if the
     check outlasts this request. GET /rooms/{id} has the current `answer`. Without an LLM: 409.
-    Repeating a request with the same `Idempotency-Key` returns the same room.
+    A repeat of an intention and its diff is the same request, with or without an `Idempotency-Key`: while that is open,
+    for a day after its answer, and while its line stands, unless it is a one-off change.
     """
     proposal = _Proposal(project=body.project, title=shorten_title(body.intention), text=body.intention, diff=body.diff)
-    config = await open_planner_room(proposal, services, access, idempotency_key)
-    return await get_room(services, access, config.question.room, wait_s=wait_s)
+    text = proposal.to_submission()
+    fingerprint = text.fingerprint
+    plan = await services.adapters.plans.load(body.project)
+    now = services.adapters.clock.now()
+    for decision in plan.decisions:
+        if decision.request == fingerprint and is_remembered(None, decision, now):
+            return await _report_adopted(body.project, decision, services, access)
+
+    room, view = await _find_room(body.project, text, plan, services)
+    if view is None:
+        await open_planner_room(room, proposal, services, access)
+    elif needs_new_check(view.debate):
+        await require_check(view.config, services, access)
+        await services.rooms.submit(room, text, key=f"repeat:{view.version}")
+    return await get_room(services, access, room, wait_s=wait_s)
+
+
+async def _find_room(
+    project: str, text: ProposalSubmitted, plan: ProjectPlan, services: Services
+) -> tuple[str, RoomView | None]:
+    """Return the ID of the room that a request repeats, with that room, or else the ID of the one to open for it.
+
+    The IDs count the requests with this text, so that two which arrive at once open one room.
+    """
+    rooms = (derive_id("request", project, text.fingerprint, number).hex[:16] for number in count())
+    while True:
+        room = next(room for room in rooms if plan.find_decision(room) is None)
+        view = await services.rooms.find(room)
+        if view is None and not await services.adapters.journal.is_erased(room_address(room)):
+            return room, None
+
+        debate = view.debate if view else None
+        latest = debate and debate.planner_proposal  # After a revision, its answer is about other words.
+        if (
+            latest
+            and latest.fingerprint == text.fingerprint
+            and is_remembered(debate, None, services.adapters.clock.now())
+        ):
+            return room, view
+
+
+async def _report_adopted(project: str, decision: Decision, services: Services, access: Access) -> RoomReport:
+    """Answer the repeat of a request that was adopted. The plan knows that also if its room was deleted."""
+    approval = dict(answer_request(None, decision, is_repeat=True))
+    if decision.has_room:
+        return replace(await get_room(services, access, decision.room_id), **approval)
+
+    title = decision.title
+    report = RoomReport(
+        room_id=decision.room_id,
+        project=project,
+        title=title,
+        question=title,
+        mode="debate",
+        status="closed",
+        result=title,
+    )
+    ended = [EndedLine(id=line.id, text=line.text) for line in decision.lines if line.state == "ended"]
+    return replace(report, outcome="decided", challenged_in=decision.challenged_in, ended=ended, **approval)

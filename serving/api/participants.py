@@ -11,7 +11,7 @@ from parley.rooms.public_poll import BallotRow, BallotSection
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.api.operation import operation, route
 from serving.api.privacy import OwnVerdict, list_own_verdicts
-from serving.api.rooms import SubmissionOut, load_own_room
+from serving.api.rooms import SubmissionOut, load_own_room, require_in_person
 from serving.api.schema import Schema, Uid
 from serving.api.submissions.ballots import predict_verdicts
 from serving.api.submissions.seats import (
@@ -166,6 +166,7 @@ async def accept_ballot(
     With `delegate`, you leave it to your twin, whatever it knows and whatever leads. It has no effect on a closed room.
     """
     if delegate:
+        await require_in_person(id, services, access)
         receipt = await services.rooms.submit(id, LeaveToTwin(uid))
         return SubmissionOut(id=receipt.id)
 

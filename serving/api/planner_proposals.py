@@ -1,6 +1,7 @@
 """What has become of the proposals that planners have made in a project."""
 
 from datetime import datetime
+from operator import attrgetter
 from typing import Literal
 
 from pydantic import Field
@@ -40,27 +41,48 @@ class ListedProposal(Schema):
 async def list_proposals(
     services: Services, access: Access, id: Uid, limit: PageSize = 20, offset: Offset = 0
 ) -> list[ListedProposal]:
-    """List what has become of the proposals, requests for approval and other rooms of planners, newest first."""
+    """List what has become of the proposals, requests for approval and other rooms of planners, newest first.
+
+    What was adopted stays listed after its room has been deleted.
+    """
     adapters = services.adapters
     await adapters.registry.get_project(id)
-    rooms = await query_rooms(adapters.journal, "planner_rooms", project=id, limit=limit, offset=offset)
+    rooms = await query_rooms(adapters.journal, "planner_rooms", project=id, limit=offset + limit, offset=0)
     plan = await adapters.plans.load(id)
-    return [await _present(room, plan.find_decision(room.asked.room), services) for room in rooms]
+    listed = [
+        *map(_present_room, rooms),
+        *(_present_deleted(one) for one in plan.decisions if one.has_planner and not one.has_room),
+    ]
+    page = sorted(listed, key=attrgetter("asked_at"), reverse=True)[offset : offset + limit]
+    return [await _add_decision(proposal, plan.find_decision(proposal.room_id), services) for proposal in page]
 
 
-async def _present(room: ListedRoom, decision: Decision | None, services: Services) -> ListedProposal:
-    """Convert a room, with what the plan has of its `decision`."""
-    listed = ListedProposal(
-        room_id=room.asked.room,
+def _present_room(room: ListedRoom) -> ListedProposal:
+    asked = room.asked
+    return ListedProposal(
+        room_id=asked.room,
         title=room.title,
-        asked_at=room.asked.asked_at,
-        state=_name_state(room, decision),
+        asked_at=asked.asked_at,
+        state=_name_state(room),
         closes_at=room.summary.closes_at,
     )
+
+
+def _present_deleted(decision: Decision) -> ListedProposal:
+    """Convert a decision whose room was deleted. Only the time of its adoption is known."""
+    return ListedProposal(
+        room_id=decision.room_id, title=decision.title, asked_at=decision.decided_at, state="adopted", closes_at=None
+    )
+
+
+async def _add_decision(listed: ListedProposal, decision: Decision | None, services: Services) -> ListedProposal:
+    """Add to a proposal what has become of its `decision` in the plan, if it has one."""
     if decision is None:
         return listed
 
-    listed.ended = [line.text for line in decision.lines if line.ended_by]
+    listed.ended = [line.text for line in decision.lines if line.state == "ended"]
+    if decision.challenged_in or listed.ended:
+        listed.state = "challenged" if decision.challenged_in else "ended"
     challenge = derive_challenge_id(decision)
     if decision.challenged_in or any(line.ended_by == challenge for line in decision.lines):
         listed.challenged_in = challenge
@@ -68,12 +90,8 @@ async def _present(room: ListedRoom, decision: Decision | None, services: Servic
     return listed
 
 
-def _name_state(room: ListedRoom, decision: Decision | None) -> ProposalState:
-    """Return where a room or its decision stands."""
-    if decision and decision.challenged_in:
-        return "challenged"
-    if decision and any(line.ended_by for line in decision.lines):
-        return "ended"
+def _name_state(room: ListedRoom) -> ProposalState:
+    """Return where a room stands."""
     match room.summary.status:
         case "cancelled":
             return "withdrawn"

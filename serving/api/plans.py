@@ -17,7 +17,7 @@ from parley.schedule import Timestamp
 from serving.api.operation import operation, route
 from serving.api.planner_checks import require_check
 from serving.api.room_setup import configure_room, find_zone, require_endable, require_group
-from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
+from serving.api.rooms import RoomOut, SubmissionOut, create_room, derive_room_id, present_opened
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
@@ -109,18 +109,20 @@ async def submit_plan(services: Services, access: Access, body: PlanIn, idempote
     GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    return present_opened(await open_planner_room(body, services, access, idempotency_key))
+    return present_opened(
+        await open_planner_room(derive_room_id(body, access, idempotency_key), body, services, access)
+    )
 
 
-async def open_planner_room(body: PlanIn, services: Services, access: Access, key: str | None) -> RoomConfig:
-    """Open the room of a planner's proposal, once per idempotency `key`. Raises RequestError (400, 404, 409, 422)."""
+async def open_planner_room(room: str, body: PlanIn, services: Services, access: Access) -> RoomConfig:
+    """Open this room for a planner's proposal, unless it exists. Raises RequestError (400, 404, 409, 422)."""
     if services.adapters.model is None:
         advice = "Open a poll on its points instead: POST /rooms."
         raise RequestError("Checking a proposal needs an LLM, and this server has none.", 409, advice)
 
     planner_proposal = body.to_submission()
     configure = partial(_configure_planner_room, body, services, access)
-    return await create_room(body, configure, services, access, key, planner_proposal=planner_proposal)
+    return await create_room(room, configure, services, access, planner_proposal=planner_proposal)
 
 
 @route("PUT /rooms/{id}/plan", status=202, errors=[404, 409], core=True)
@@ -146,12 +148,15 @@ async def put_plan_to_people(
 ) -> SubmissionOut:
     """Ask the people to agree or object to your proposal, or to the one that you asked the mediator for.
 
-    The room closes once all agree, or at the deadline. You can cancel it, but nobody can close it.
+    It is adopted once all agree or, at the deadline, if more than half have and nobody objects. You can cancel it, but
+    nobody can close it.
     """
-    config = (await services.rooms.view(id)).config
+    view = await services.rooms.view(id)
+    config = view.config
     if not config.has_planner:
         raise RequestError("This is no planner's room.", 409, "Wait for its result, or close it.")
-    if not (config.is_under_review or body.closes_at):  # A retry does not move the deadline.
+    is_put = view.debate.is_put_by_planner if config.asks_approval else not config.is_under_review
+    if is_put and not body.closes_at:  # A retry does not move the deadline.
         return SubmissionOut(id=None)
 
     now = services.adapters.clock.now()

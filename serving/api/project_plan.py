@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.plan.marks import admit_mark, admit_task, check_due, find_own_task
+from negotiation.plan.marks import admit_deletion, admit_mark, admit_task, check_due, find_own_task
 from negotiation.records import escape_markdown
 from parley.attributes import Phrase
 from parley.description import format_day, format_period
@@ -47,7 +47,9 @@ class ShownLine(Schema):
     coming_days: list[date] = Field(
         description="The next days of its meetings, which the project's owner can call off."
     )
-    lifetime: Lifetime = Field(description="It stands until it is ended, passes with its occasion, or is a task.")
+    lifetime: Lifetime = Field(
+        description="It stands until ended, passes with its occasion, is a task, or is a one-off that passes in a week."
+    )
     state: LineState
     left_at: AwareDatetime | None = Field(description="When it became history.")
     ended_by: RoomId | None = Field(description="The decision that ended it. Null if it was called off.")
@@ -85,7 +87,7 @@ class PlanDecision(Schema):
     )
     is_firm: bool = Field(description="False if it is provisional, a best guess, or drawn at random.")
     agreed: int | None = Field(description="How many agreed to a debate's wording in person. Null for a poll.")
-    is_settled_by_twins: bool = Field(description="Nobody was asked: all twins agreed for their people. List it apart.")
+    is_settled_by_twins: bool = Field(description="All twins agreed for their people. List it apart.")
     backing: str = Field(description="Those two in a few words, or empty.")
     decided_on: date
     timezone: str = Field(description="The zone of the hours in its words.")
@@ -149,6 +151,14 @@ class TaskIn(Schema):
     person: Member = None
 
 
+class TaskLabelIn(Schema):
+    """Other words for a task of your own."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"label": "Print the flyers", "person": "ana"}]})
+    label: Phrase
+    person: Member = None
+
+
 class CallOffIn(Schema):
     """What to call off of a meeting."""
 
@@ -171,7 +181,8 @@ async def get_plan(services: Services, access: Access, id: Uid, as_of: AsOf = No
     decisions = []
     history = []
     for decision in plan.decisions:
-        if decision.is_added and decision.lines[0].state != "ended":
+        ended_by = plan.find_decision(decision.lines[0].ended_by or decision.room_id)
+        if decision.is_added and ended_by and ended_by.is_added:  # It is under `tasks`, unless its member changed it.
             continue
         if decision.holding:
             decisions.append(view.present_decision(decision, decision.holding))
@@ -226,10 +237,38 @@ async def add_task(services: Services, access: Access, id: Uid, body: TaskIn) ->
         days = Period(start=min(max(today, body.due - SERIES_HORIZON), body.due), end=body.due)
 
     task = Task(label=body.label, owner=member.uid, hours=body.hours, days=days)
-    plan = await services.adapters.plans.append(id, lambda plan: admit_task(plan, id, task, member, now))
+    return await _append_task(task, member, id, services, access)
+
+
+@route("PUT /projects/{id}/tasks/{line}/label", errors=[404])
+@operation(is_member("id"), limit="rooms")
+async def reword_task(services: Services, access: Access, id: Uid, line: Uid, body: TaskLabelIn) -> PlanTask:
+    """Give other words to a task that you have added. It is then a new line, with a new ID."""
+    member = await identify_member(body.person, id, services, access)
+    earlier = (await services.adapters.plans.load(id)).lines.get(line)
+    task = earlier.task if earlier and earlier.task else Task(label=body.label)
+    return await _append_task(replace(task, label=body.label, owner=member.uid), member, id, services, access, line)
+
+
+@route("DELETE /projects/{id}/tasks/{line}", status=204, errors=[404])
+@operation(is_member("id"))
+async def delete_task(services: Services, access: Access, id: Uid, line: Uid, person: Member = None) -> None:
+    """Take a task that you have added out of the plan."""
+    member = await identify_member(person, id, services, access)
+    await services.adapters.plans.append(id, lambda plan: admit_deletion(plan, line, member.uid))
+
+
+async def _append_task(
+    task: Task, member: Person, project: str, services: Services, access: Access, replaces: str | None = None
+) -> PlanTask:
+    """Enter a member's own task, and return it. Raises like `admit_task`."""
+    now = services.adapters.clock.now()
+    plan = await services.adapters.plans.append(
+        project, lambda plan: admit_task(plan, project, task, member, now, replaces)
+    )
     added = find_own_task(plan, task)
     assert added is not None
-    return (await _view_plan(plan, id, services, access)).present_task(added)
+    return (await _view_plan(plan, project, services, access)).present_task(added)
 
 
 @route("POST /projects/{id}/meetings/{line}/call-off", status=204, errors=[404, 409])

@@ -348,7 +348,8 @@ def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
 def _derive_slot(text: str, value: ProjectBudget | None) -> str:
     """Derive the key under which context entries supersede each other, such as two budgets for one topic."""
     if value:
-        return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
+        period = [] if value.period in ("decision", value.limit.per) else [value.period]
+        return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group", *period).hex
     return derive_id("text", text, "").hex
 
 

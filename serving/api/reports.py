@@ -8,12 +8,13 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from negotiation.debate.approval import answer_request
 from negotiation.view import RoomState, RoomView
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.debate import Step
 from parley.rooms.outcomes import Outcome, PersonResponse
 from parley.rooms.public import OwnGuess, Public, PublicMessage, RecordSection
-from parley.rooms.public_debate import EndedLine, ImpossibleLine, ShownProposal, TwinView
+from parley.rooms.public_debate import EndedLine, ImpossibleLine, RequestAnswer, ShownProposal, TwinView
 from parley.rooms.public_poll import Answer
 from parley.text.quotation import join_sentences
 from serving.api.operation import operation, route
@@ -23,8 +24,6 @@ from serving.api.schema import Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_room
 from serving.services import Services
-
-Approval = Literal["go", "wait", "stop"]
 
 _MAX_MESSAGES = 50
 _ENDED = "A later decision has ended some or all of this."
@@ -96,7 +95,9 @@ class RoomReport(Public):
     mode: Mode
     status: Literal[RoomStatus, "counting"] = Field(description="`counting`: the twins are at work, so read it again.")
     result: str = Field(description="The decision or what leads, and how firm it is, in words.")
-    answer: Approval | None = Field(default=None, description="To a planner's request for approval, as things stand.")
+    answer: RequestAnswer | None = Field(
+        default=None, description="To a planner's request for approval, as things stand."
+    )
     advice: str = Field(default="", description="Why that is the `answer`, and what the planner is to do.")
     challenged_in: str | None = Field(default=None, description="The open room in which its decision is challenged.")
     outcome: Outcome | None = Field(default=None, description="Set once the room has closed.")
@@ -157,10 +158,7 @@ def _report_sealed(view: RoomView) -> RoomReport:
     state = view.build_state()
     asked = state.model_dump(include={"room_id", "project", "title", "question", "status"})
     report = RoomReport(**asked, mode=view.config.mode, result=SEALED, closes_at=state.progress.closes_at)
-    if not view.config.asks_approval:
-        return report
-    answer, advice = _answer_request(report)
-    return replace(report, answer=answer, advice=advice)
+    return replace(report, **dict(answer_request(view.debate, None))) if view.config.asks_approval else report
 
 
 def _report_room(state: RoomState) -> RoomReport:
@@ -210,39 +208,7 @@ def _report_room(state: RoomState) -> RoomReport:
             has_failed=debate.has_failed,
             next_pass_at=state.progress.next_pass_at,
         )
-    if debate and debate.asks_approval:
-        answer, advice = _answer_request(report)
-        report = replace(report, answer=answer, advice=advice)
-    return report
-
-
-def _answer_request(room: RoomReport) -> tuple[Approval, str]:
-    """Return the answer to a request for approval, and what to do about it."""
-    if room.ended:
-        return "stop", "A challenge or a later decision has ended this. Undo what is `ended`, and read the plan."
-    if room.challenged_in:
-        return "go", "It holds, but is being challenged. Build nothing more on it, and read this room again later."
-    if room.outcome == "decided":
-        return "go", "It is in the plan. Go ahead." + (
-            " Heed the `objections` where you can." if room.objections else ""
-        )
-    if room.status == "cancelled":
-        return "stop", "It was withdrawn. Do not do it."
-    if room.status == "closed":
-        return "stop", "People did not agree to it. Do not do it."
-    if room.status != "counting" and not room.is_under_review:
-        step = "Revise it to meet the `objections`" if room.objections else "Do other work"
-        return "wait", f"People have until `closes_at` to answer. {step}, and read this room again later."
-    if room.status == "counting" or not (room.proposal or room.has_failed):
-        return "wait", "The twins are still checking it. Read this room again in a few seconds. Do not ask anew."
-    if room.proposal is None:
-        return "stop", "It could not be checked, and nobody was asked. Cancel this room, and ask anew later."
-    if room.proposal.is_vetoed:
-        return "stop", "It is impossible, and nobody was asked. Cancel this room, and ask anew if you change it."
-    return (
-        "stop",
-        "A twin is against it, and nobody was asked. Cancel this room, or put it to the people if it matters.",
-    )
+    return replace(report, **dict(state.approval)) if state.approval else report
 
 
 def _report_message(message: PublicMessage) -> ReportedMessage:

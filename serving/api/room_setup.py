@@ -100,7 +100,7 @@ async def require_endable(
     lines = plan.lines
     makers: set[str] = set()
     for id in ends:
-        if id not in lines or lines[id].state != "holds":
+        if id not in lines or not lines[id].can_end:
             advice = f"Take the IDs for `ends` from `decisions` in GET /projects/{project}/plan."
             raise RequestError(f"The plan has no line {id!r} that still holds.", 409, advice)
         makers.update(plan.get_decision(lines[id]).makers)

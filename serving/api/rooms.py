@@ -18,6 +18,7 @@ from memory.journal.receipts import RoomTask
 from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.debate.approval import answer_request
 from negotiation.questions.understanding import Understanding, describe_understanding
 from negotiation.records import format_markdown
 from negotiation.room_state.reader import Reader
@@ -247,7 +248,8 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     configure = partial(_configure_new, body, services, access)
-    return present_opened(await create_room(body, configure, services, access, idempotency_key, body.follows))
+    room = derive_room_id(body, access, idempotency_key)
+    return present_opened(await create_room(room, configure, services, access, body.follows))
 
 
 def present_opened(config: RoomConfig) -> RoomOut:
@@ -365,28 +367,24 @@ def derive_room_id(body: BaseModel, access: Access, key: str | None) -> str:
 
 
 async def create_room(
-    body: BaseModel,
+    room: str,
     configure: Callable[[str], Awaitable[RoomConfig]],
     services: Services,
     access: Access,
-    key: str | None,
     follows: str | None = None,
     planner_proposal: ProposalSubmitted | None = None,
 ) -> RoomConfig:
-    """Store and start a room, once per idempotency key and body, and return its configuration.
+    """Store and start the room with this ID, unless it exists, and return its configuration.
 
     Args:
-        body: The request's body. With `key` and the caller, it determines the room's ID.
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
-        key: The idempotency key. None always opens a new room.
         follows: The ID of the room whose people are asked again, if any.
         planner_proposal: The first text, if the room reviews a planner's proposal.
     """
-    room = derive_room_id(body, access, key)
     transaction = new_transaction()
 
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
-        if key and (existing := await services.rooms.find(room)):  # A retry is not parsed again.
+        if existing := await services.rooms.find(room):  # A retry is not parsed again.
             return await services.rooms.open(existing.opening)
 
         config = await configure(room)
@@ -475,6 +473,7 @@ async def get_room_details(
     if state.debate and state.debate.you and view.reader.person:
         own = await _explain_verdict(state.debate.you, view.reader.person, services)
         state.debate = replace(state.debate, you=own)
+    decision = None
     if state.status == "closed":
         plan = await services.adapters.plans.load(state.project)
         state.follow_up.ended = _list_ended_since(plan, state)
@@ -484,6 +483,8 @@ async def get_room_details(
             challengeable = await list_challengeable(plan, state.project, view.reader.person, services)
             state.follow_up.may_challenge = id in challengeable
             state.follow_up.challenged_in = decision.challenged_in
+    if view.config.asks_approval:
+        state.approval = answer_request(view.debate, decision)
     if not view.is_up_to_date:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
@@ -664,6 +665,20 @@ def _is_opener(config: RoomConfig, access: Access) -> bool:
     """Return whether the caller is the person or the program that opened a room."""
     caller = access.caller
     return config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
+
+
+async def require_in_person(room: str, services: Services, access: Access) -> None:
+    """Raise RequestError (403) if an agent would answer a request for approval, or the challenge of one.
+
+    That holds for a person's own agent too, since a planner could otherwise give itself the yes that it needs.
+    """
+    if not (access.is_tool_call or access.caller.agent):
+        return
+    config = (await services.rooms.view(room)).config
+    asked = config.question
+    challenged = (await services.adapters.plans.load(asked.project)).find_decision(asked.project_context.challenges)
+    if config.asks_approval or (challenged and challenged.request):
+        raise RequestError("No agent answers a request for approval.", 403, "Have the person answer on Parley's page.")
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:

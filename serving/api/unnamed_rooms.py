@@ -77,7 +77,7 @@ async def challenge_decision(services: Services, access: Access, id: Uid, room: 
 async def _open_challenge(project: str, decision: Decision, objection: Object, services: Services) -> None:
     """Open the room in which a decision is challenged, with its first objection."""
     challenge = derive_challenge_id(decision)
-    request = await _repeat_question(project, decision, [line.id for line in decision.holding], services)
+    request = await _repeat_question(project, decision, [line.id for line in decision.endable], services)
     with bind_cause(replace(current_cause(), room=challenge)):
         # The title comes to head the new lines, and the old one may state the opposite. So the parser writes one.
         config = await configure_room(challenge, replace(request, mode="debate", title=None), services.parser, services)
@@ -157,6 +157,8 @@ async def _repeat_question(
 
     config = earlier.config
     asked = config.question.lists
+    if services.adapters.model is None:  # The other answers to the same question are changes, and need no reading.
+        asked = [replace(one, changes=one.changes or [option.label for option in one.options]) for one in asked]
     return replace(
         request,
         question=config.question.text,

@@ -122,7 +122,7 @@ def report_review(room: RoomReport) -> Json:
 def report_approval(room: RoomReport) -> Json:
     """Report the answer to a request for approval, and what a planner needs in order to act on it."""
     fields = {"answer", "advice", "room_id", "provisional", "challenged_in", "ended"}
-    if room.status != "counting":  # These may still be about the version before.
+    if room.status != "counting" or room.answer == "stop":  # Otherwise these may still be about the version before.
         fields |= {"impossible", "objections"}
     if room.answer == "wait":
         fields.add("closes_at")

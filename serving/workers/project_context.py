@@ -18,7 +18,7 @@ from parley.identity import room_address
 from parley.iterables import take_fitting
 from parley.journal import select
 from parley.plan import Decision, PlanLine, ProjectPlan
-from parley.rooms.budgets import measure_spending
+from parley.rooms.budgets import add_spending
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.stores.room_index import read_listed_room
@@ -35,6 +35,7 @@ _NOTE_CHARS = 12_000
 _PASSAGE_CHARS = 8_000
 _CONVERSATION_CHARS = 8_000
 _DECISION_CHARS = 16_000
+_LEAST_BY_TWINS_CHARS = 4_000  # They come last, but a new line can contradict those too.
 _CONCESSION_CHARS = 6_000
 
 
@@ -52,12 +53,11 @@ class ProjectContextService:
         """Return the budgets that code enforces. Only an LLM can tell what one with a topic applies to."""
         entries = await self.store.list_entries(project)
         plan = await self._adapters.plans.load(project)
-        holding = {id: line.facts for id, line in plan.lines.items() if line.state == "holds"}
         budgets = []
         for entry in entries:
-            if entry.value and entry.value.topic is None:
-                spent = measure_spending(holding, entry.value.limit)
-                budgets.append(CitedBudget(source=entry.id, quote=entry.text, limit=entry.value.limit, spent=spent))
+            if (value := entry.value) and value.topic is None:
+                budget = CitedBudget(source=entry.id, quote=entry.text, limit=value.limit, period=value.counted_period)
+                budgets.append(add_spending(budget, plan, self._adapters.clock.now()))
         return tuple(budgets)
 
     async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
@@ -69,8 +69,7 @@ class ProjectContextService:
         topic = " ".join([asked.text, *asked.list_labels()])
         plan = await self._adapters.plans.load(asked.project)
         decisions = await self._brief_decisions(config, plan, topic)
-        ended = {id for id, line in plan.lines.items() if line.state in ("ended", "done")}
-        briefed = [line for decision in plan.decisions if decision.evidence_id in decisions for line in decision.lines]
+        named = [plan.lines[id] for id in asked.project_context.ends if id in plan.lines]
         done = _list_done_tasks(plan)
         has_mediator = config.has_debate and not config.is_plan
         concessions = await self._load_concessions(plan, asked.participants) if has_mediator else []
@@ -80,8 +79,8 @@ class ProjectContextService:
             notes=tuple(note.quote for note in notes),
             conversation=tuple(message.quote for message in conversation),
             decisions=tuple(decisions.values()),
-            ended=tuple(id for id in asked.project_context.ends if id in ended),
-            plan_version=max((line.version for line in briefed), default=0),
+            ended=tuple(line.id for line in named if line.state in ("ended", "done")),
+            plan_version=max((decision.version for decision in decisions.values()), default=0),
             done_tasks=tuple(task.quote for task in done),
             concessions=tuple(given.quote for given in concessions),
             sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *concessions))),
@@ -90,20 +89,24 @@ class ProjectContextService:
     async def _brief_decisions(self, config: RoomConfig, plan: ProjectPlan, topic: str) -> dict[str, BriefedDecision]:
         """Return by evidence ID the decisions with a line that the room names, and then as many others as fit.
 
-        If not all do, those that bear most on the topic come first.
+        If not all do, those that people agreed come first, and among equals those that bear most on the topic.
         """
         asked = config.question
         members = (await self._adapters.registry.get_project(asked.project)).members
         absent = set(members).difference(asked.participants)
         briefed = {}
         for decision in plan.decisions:
-            if lines := {line.id: _describe_line(line, plan) for line in decision.holding}:
+            shown = [
+                line for line in decision.endable if line.state == "holds" or line.id in asked.project_context.ends
+            ]
+            if lines := {line.id: _describe_line(line, plan) for line in shown}:
                 briefed[decision.evidence_id] = BriefedDecision(
                     heading=_head(decision),
                     lines=lines,
                     may_end=(config.wait_for_people or config.has_planner) and absent.isdisjoint(decision.makers),
                     is_new=decision.decided_at > asked.asked_at,
                     is_agreed_in_person=decision.is_agreed_in_person,
+                    version=max(line.version for line in decision.lines),
                 )
 
         sizes = {id: len(decision.describe()) for id, decision in briefed.items()}
@@ -111,8 +114,13 @@ class ProjectContextService:
             return briefed
         named = [id for id, decision in briefed.items() if decision.lines.keys() & asked.project_context.ends]
         ranked = [decision.evidence_id for decision in await self._adapters.plans.rank(asked.project, plan, topic)]
-        others = take_fitting([id for id in ranked if id not in named], sizes.__getitem__, _DECISION_CHARS)
-        return {id: briefed[id] for id in (*named, *others)}
+        others = [id for id in ranked if id not in named]
+        agreed = take_fitting(
+            [id for id in others if briefed[id].is_agreed_in_person], sizes.__getitem__, _DECISION_CHARS
+        )
+        left = max(_DECISION_CHARS - sum(map(sizes.__getitem__, agreed)), _LEAST_BY_TWINS_CHARS)
+        by_twins = take_fitting([id for id in others if not briefed[id].is_agreed_in_person], sizes.__getitem__, left)
+        return {id: briefed[id] for id in (*named, *agreed, *by_twins)}
 
     async def _load_concessions(self, plan: ProjectPlan, readers: Collection[str]) -> list[ContextCitation]:
         """Return who gave up what in each of the latest debates, unless that has been withdrawn.

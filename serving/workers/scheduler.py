@@ -22,6 +22,7 @@ from serving.notifications.webhooks import WebhookSender
 from serving.notifications.worker import NotificationWorker
 from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, VALUES_TASK, WATCH_TASK
 from serving.workers.recounts import RECOUNT_TASK
+from serving.workers.revoked_planners import withdraw_revoked_rooms
 from serving.workers.watched_folder import FolderWatcher
 
 log = logging.getLogger(__name__)
@@ -87,7 +88,7 @@ class Scheduler:
         await running  # Propagates the runner's error.
 
     async def _tick(self) -> None:
-        """Check for clock jumps, start due polls, webhooks and notifications, and scan the watched folder.
+        """Check for clock jumps and revoked planners, start due polls, webhooks and notices, and scan the folder.
 
         Failures are logged, but a lost database raises `SyncError`.
         """
@@ -95,6 +96,7 @@ class Scheduler:
             self._clock_steps.check,
             self._adapters.connections.enqueue_due,
             self._webhooks.send_due,
+            self._withdraw_revoked,
             self._remind,
             self._notifications.notify_due,
             self._watcher.scan,
@@ -106,6 +108,9 @@ class Scheduler:
                 if isinstance(error, SyncError) and error.retryable:
                     raise
                 log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
+
+    async def _withdraw_revoked(self) -> None:
+        await withdraw_revoked_rooms(self._adapters)
 
     async def _remind(self) -> None:
         await self._notifications.remind_due()

@@ -225,6 +225,8 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
     ratings = {option.label: option.score for option in decision.options}
     if decision.review:
         fields = {"settled_without_them": decision.best.label[:MAX_TEXT_CHARS], "afterwards": _REVIEWS[decision.review]}
+    elif decision.is_refusal:
+        fields = {"objected_to": decision.best.label[:MAX_TEXT_CHARS]}
     elif decision.is_about_whole:
         fields["accepted_as_a_whole"] = decision.best.label[:MAX_TEXT_CHARS]
     elif set(ratings.values()) == {CHOSEN_SCORE, NOT_CHOSEN_SCORE}:

@@ -28,6 +28,7 @@ from actors.representing.judging.prompts import (
     HEARD_RULE,
     JUDGE_PROMPT,
     MEANWHILE_RULE,
+    REFUSED_RULE,
     SURE_RULE,
 )
 from actors.representing.judging.request import MatchRequest, MatchResult, cite_limit, find_list
@@ -129,6 +130,7 @@ async def _judge_batch(
         CONVERSATION_RULE: request.conversation,
         DIFF_RULE: request.draft.diff,
         MEANWHILE_RULE: data["decided_meanwhile"],
+        REFUSED_RULE: any(choice.is_refusal for choice in request.profile.precedents.values()),
     }
     prompt = "\n\n".join([JUDGE_PROMPT, *(rule for rule, is_needed in rules.items() if is_needed)])
     messages = build_messages(prompt, request, {name: value for name, value in data.items() if value})

@@ -102,6 +102,11 @@ MEANWHILE_RULE = """\
 The group has `decided_meanwhile` some lines, in another room. Rate an option below 2 if it cannot hold beside one."""
 """What the same job is told besides, if the plan has gained lines since its room opened."""
 
+REFUSED_RULE = """\
+If an option would do what they have objected to before, in whatever words, cite that objection in `against`. Cite no \
+objection to something else there."""
+"""What the same job is told besides, if the person has refused a proposal."""
+
 SURE_RULE = """\
 Also give `sure`: the chance, in percent, that they would be content to learn afterwards that this was adopted without \
 their being asked. That is so if they are for it, or would not care. It is not if they would be against it, or would \

@@ -23,7 +23,7 @@ def would_settle(
     """
     is_allowed = policy.mode == "settle_for_me" and not (policy.is_guest or question.project_context.challenges)
     is_sure = verdict.sure is not None and verdict.sure >= least_sure
-    has_concern = verdict.is_against or verdict.vetoes or verdict.doubts or verdict.misses
+    has_concern = verdict.is_against or verdict.was_refused or verdict.vetoes or verdict.doubts or verdict.misses
     return is_allowed and is_sure and not has_concern and _is_small(resolution, question, policy.profile.person)
 
 

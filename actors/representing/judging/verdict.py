@@ -11,6 +11,7 @@ from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
 from parley.rooms.verdicts import NIGHT_EVIDENCE, Breach, Verdict
+from parley.text.words import split_words
 
 _REFUSED_BELOW = 1.0
 """A person who is so firmly against an option is against it however well its time suits them."""
@@ -50,6 +51,7 @@ def _merge_verdict(request: MatchRequest, option: Option, checker: FactChecker, 
         against=tuple(dict.fromkeys([*read.against, *found.against])),
         sure=read.sure,
     )
+    verdict = replace(verdict, was_refused=_was_refused(option, verdict, profile))
     verdict = _keep_certain_vetoes(verdict, found, request, option)
     verdict = apply_answers(verdict, option, profile, request.question)
     if profile.person in request.question.optional:
@@ -67,6 +69,20 @@ def _merge_verdict(request: MatchRequest, option: Option, checker: FactChecker, 
     if request.draft.may_strike:  # A reason could quote a line that another twin is about to strike.
         return verdict
     return replace(verdict, reason=_choose_reason(verdict, read, profile))
+
+
+def _was_refused(option: Option, verdict: Verdict, profile: Profile) -> bool:
+    """Return whether the person has objected to an option: to its very words, or to what the LLM cites against it.
+
+    Their latest answer to those words counts, so an agreement in person takes a refusal back.
+    """
+    choices = profile.precedents
+    if not any(choice.is_refusal for choice in choices.values()):
+        return False
+
+    wordings = (split_words(option.text), split_words(option.details or option.text))
+    same = [choice for choice in choices.values() if split_words(choice.best.label) in wordings]
+    return same[-1].is_refusal if same else any(choices[id].is_refusal for id in verdict.against if id in choices)
 
 
 def _add_ratings(of_words: float | None, of_time: float | None) -> float | None:

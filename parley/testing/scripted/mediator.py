@@ -20,10 +20,11 @@ def link_facts(facts: Json) -> Json:
 
 
 def read_proposal(call: Call, scenario: Scenario) -> Json:
-    """Read a planner's text as the scenario's `planner_facts` and `planner_ends` say."""
+    """Read a planner's text as the scenario's `planner_facts`, `planner_ends` and `one_off` say."""
     lines = [line for decision in call.data["plan"] for line in decision["lines"].items()]
     ends = [int(number) for number, text in lines if any(words in text for words in scenario.planner_ends)]
-    return link_facts(scenario.planner_facts) | {"ends": ends}
+    is_one_off = any(words in call.data["proposal"] for words in scenario.one_off)
+    return link_facts(scenario.planner_facts) | {"ends": ends, "is_one_off": is_one_off}
 
 
 def make_move(call: Call, scenario: Scenario) -> Json:
@@ -44,11 +45,12 @@ def make_move(call: Call, scenario: Scenario) -> Json:
         text["concessions"] = move.concessions
         lines = {int(n): line for decision in data.get("plan", ()) for n, line in decision["lines"].items()}
         text["ends"] = [number for number, line in lines.items() if any(words in line for words in move.ends)]
+        text["stays"] = [number for number in data.get("asked_to_change", ()) if number not in text["ends"]]
         facts = link_facts(move.facts) | {"only_for_the_occasion": _list_passing(move)}
         return text | {"facts": facts, "picks": move.picks, "ask_people": questions}
     if questions and data.get("may_wait_for_answers"):
         return {"ask_people": questions}
-    return _propose_best(data) | {"ask_people": questions}
+    return _propose_best(data) | {"ask_people": questions, "stays": data.get("asked_to_change", [])}
 
 
 def _list_passing(move: Move) -> list[str]:

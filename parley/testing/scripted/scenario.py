@@ -77,6 +77,7 @@ class Scenario:
         strikes: Twins strike each line that has any of these words.
         planner_facts: What is read from a planner's text, like a move's `facts`.
         planner_ends: A planner's text ends each line of the plan that has any of these words.
+        one_off: An intention that has any of these words is a one-off change.
         replies: The answer to a chat message that has these words, with its citations and tags.
         answers: By schema, any other answer, or a function of the `Call` that gives it. None stands for the default.
     """
@@ -92,6 +93,7 @@ class Scenario:
     strikes: Sequence[str] = ()
     planner_facts: Json = field(default_factory=dict)
     planner_ends: Sequence[str] = ()
+    one_off: Sequence[str] = ()
     replies: Mapping[str, str] = field(default_factory=dict)
     answers: Mapping[str | None, Any] = field(default_factory=dict)
 

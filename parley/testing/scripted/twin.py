@@ -70,6 +70,15 @@ def _find_choices(data: Json, label: str) -> list[int]:
     ]
 
 
+def _find_refusals(data: Json, text: str) -> list[int]:
+    """Return the numbers of the person's objections to a proposal of which a text has most words."""
+    words = _list_words(text)
+    refused = {
+        number: _list_words(fields.get("objected_to", "")) for number, fields in data.get("evidence", {}).items()
+    }
+    return [int(number) for number, theirs in refused.items() if 2 * len(theirs & words) > len(theirs)]
+
+
 def _judge_option(data: Json, option: Json) -> Json:
     """Rate a listed option by its words, and a proposal by its headline, which is fine unless a wish is against it.
 
@@ -97,7 +106,7 @@ def _judge_option(data: Json, option: Json) -> Json:
     return {
         "rating": rating,
         "supporting": supporting,
-        "against": against,
+        "against": against + _find_refusals(data, " ".join(option["lines"].values())),
         "breaks": [{"evidence": limit, "lines": numbers} for limit, numbers in broken.items()],
         "keeps": [limit for limit in option.get("check", ()) if limit not in broken],
     }

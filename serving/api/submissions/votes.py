@@ -9,7 +9,7 @@ from parley.identity import RoomId
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.rooms.submissions import LimitAnswered
 from serving.api.operation import operation, route
-from serving.api.rooms import SubmissionOut, load_own_room
+from serving.api.rooms import SubmissionOut, load_own_room, require_in_person
 from serving.api.schema import FreeText, Schema, Uid
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.seats import seat_member
@@ -67,8 +67,7 @@ async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: Agr
     It lifts no veto or doubt, and holds only for this proposal. The others see how many agree, but not who.
     It reopens a room that closed undecided.
     """
-    if await _may_seat_self(uid, id, services):
-        await seat_member(uid, id, services, is_approved=False)
+    await _prepare_answer(uid, id, services, access)
     receipt = await services.rooms.submit(id, Agree(uid, body.proposal))
     return SubmissionOut(id=receipt.id)
 
@@ -81,8 +80,7 @@ async def object_to_proposal(services: Services, access: Access, id: Uid, uid: U
     You count against every revision, until you agree or leave it to your twin. Your twin learns from your words, and a
     pass follows after a short pause.
     """
-    if await _may_seat_self(uid, id, services):
-        await seat_member(uid, id, services, is_approved=False)
+    await _prepare_answer(uid, id, services, access)
     objection = Object(uid, body.text, body.proposal, is_private=body.private, is_veto=body.veto)
     receipt = await services.rooms.submit(id, objection)
     return SubmissionOut(id=receipt.id)
@@ -109,6 +107,13 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     return SubmissionOut(id=receipt.id)
 
 
+async def _prepare_answer(person: str, room: str, services: Services, access: Access) -> None:
+    """Check that the caller may answer a proposal for a person, and give a new member their seat."""
+    await require_in_person(room, services, access)
+    if await _may_seat_self(person, room, services):
+        await seat_member(person, room, services, is_approved=False)
+
+
 async def _may_seat_self(person: str, room: str, services: Services) -> bool:
     """Return whether a person is a new member of a room's project, and the room was opened for all members."""
     config = (await services.rooms.view(room)).config
@@ -121,6 +126,7 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
 
     One about a limit reopens an undecided room. If a decision is not possible for you, a new room takes it up.
     """
+    await require_in_person(id, services, access)
     asked = body.question.removeprefix(f"{id}:")
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
     receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.tell_group))
