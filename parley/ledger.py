@@ -6,7 +6,7 @@ occasion passes. Each entry commits together with what it books or frees of peop
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from copy import replace
+from copy import copy, replace
 from datetime import UTC, date, datetime, timedelta
 from typing import get_args
 
@@ -35,29 +35,39 @@ class Ledger:
 
     def __init__(self, project: str, entries: Sequence[StoredEvent[LedgerEvent]] = ()) -> None:
         self.project = project
-        self.entries = entries
-        self.version = entries[-1].version if entries else 0
+        self.entries: Sequence[StoredEvent[LedgerEvent]] = ()
+        self.version = 0
         self._decisions: dict[str, Decision] = {}
         self._adopted: dict[str, PlanLine] = {}  # each line as it was added
         self._lines: dict[str, PlanLine] = {}
         self._occasions: dict[str, str] = {}  # by decision, the first one that was about the same occasion
+        self._occasion_lines: dict[str, tuple[str, ...]] = {}  # by that first decision
         self._names: dict[str, str] = {}
-        for stored in entries:
-            self._record(stored)
+        self._passes_at: dict[str, datetime] = {}
 
-        self._passes_at = self._date_occasions()
-        self._last_read: tuple[list[str], ProjectPlan] | None = None
+        self._shown: dict[str, Decision] = {}  # each decision as it was last read
+        self._passed: set[str] = set()  # the lines that had passed by then
+        self._changed: set[str] = set()  # the decisions that have changed since
+        self._plan: ProjectPlan | None = None
+        self._advance(entries)
+
+    def extend(self, entries: Sequence[StoredEvent[LedgerEvent]]) -> Ledger:
+        """Return the ledger with further entries. This one stays as it is, and its work is not repeated."""
+        extended = copy(self)
+        vars(extended).update({name: copy(part) for name, part in vars(self).items() if isinstance(part, dict | set)})
+        extended._advance(entries)
+        return extended
 
     def read(self, now: datetime) -> ProjectPlan:
         """Return the plan at a time, which is not before the last entry."""
-        passed = [id for id, end in self._passes_at.items() if end <= now]
-        if self._last_read is None or self._last_read[0] != passed:
-            lines = self._lines | {
-                id: replace(self._lines[id], state="past", left_at=self._passes_at[id]) for id in passed
-            }
-            decisions = [_update_decision(decision, lines) for decision in self._decisions.values() if decision.lines]
-            self._last_read = passed, ProjectPlan(decisions=tuple(reversed(decisions)), names=self._names)
-        return self._last_read[1]
+        passed = {id for id, end in self._passes_at.items() if end <= now}
+        changed = self._changed.union(self._lines[id].room_id for id in passed ^ self._passed)
+        if changed or self._plan is None:
+            self._passed, self._changed = passed, set()
+            self._shown |= {room: self._show(self._decisions[room]) for room in changed}
+            decisions = [self._shown[room] for room in reversed(self._decisions) if self._shown[room].lines]
+            self._plan = ProjectPlan(decisions=decisions, names=self._names)
+        return self._plan
 
     def build_events(
         self, entry: LedgerEvent, key: str, at: datetime, checked: Mapping[str, int | None] | None = None
@@ -75,14 +85,14 @@ class Ledger:
         new = NewEvent(stream=project_address(self.project), key=key, occurred_at=at, event=entry)
         before = self.read(at)
         stored = new.to_stored(version=self.version + 1, recorded_at=at, transaction_id="")
-        after = Ledger(self.project, [*self.entries, *select([stored], *LEDGER_EVENTS)]).read(at)
+        after = self.extend(select([stored], *LEDGER_EVENTS)).read(at)
         if after.decisions == before.decisions:
             return []
 
         events: list[NewEvent] = [new]
         for decision in after.decisions:
             earlier = before.find_decision(decision.room_id)
-            if earlier and earlier.lines == decision.lines:
+            if earlier and (earlier is decision or earlier.lines == decision.lines):
                 continue
             booked = book_decision(self.project, earlier) if earlier else {}
             wanted = {person: booking.release() for person, booking in booked.items()}
@@ -94,9 +104,28 @@ class Ledger:
                     events.append(NewEvent(stream=twin_address(person), key=name, occurred_at=at, event=event))
         return events
 
+    def _advance(self, entries: Sequence[StoredEvent[LedgerEvent]]) -> None:
+        """Take in further entries, and date the occasions that they change."""
+        self.entries = [*self.entries, *entries]
+        self._plan = None
+        for stored in entries:
+            self._record(stored)
+        for occasion in {self._occasions[room] for room in self._changed}:
+            self._changed.update(self._date_occasion([self._lines[id] for id in self._occasion_lines[occasion]]))
+
+    def _show(self, decision: Decision) -> Decision:
+        """Return a decision with the present state of its lines."""
+        lines = [self._lines[line.id] for line in decision.lines]
+        for index, line in enumerate(lines):
+            if line.id in self._passed:
+                lines[index] = replace(line, state="past", left_at=self._passes_at[line.id])
+        is_amended = any(line.state == "ended" for line in lines)
+        return replace(decision, lines=lines, headline="" if is_amended else decision.headline)
+
     def _record(self, stored: StoredEvent[LedgerEvent]) -> None:
         """Advance by the next entry."""
         entry = stored.event
+        self.version = stored.version
         self._names |= entry.names
         match entry:
             case PlanAmended():
@@ -107,10 +136,12 @@ class Ledger:
                 changed = [_release(line, entry.member) for line in self._list_bound(entry)]
             case DecisionChallenged():
                 changed = []
+                self._changed.add(entry.decision)
                 self._decisions[entry.decision] = replace(self._decisions[entry.decision], challenged_in=entry.room)
 
         for line in changed:
             if line != self._lines.get(line.id):
+                self._changed.add(line.room_id)
                 text = _describe_changed(line, self._adopted[line.id], self._names)
                 self._lines[line.id] = replace(line, text=text, version=stored.version, changed_at=stored.occurred_at)
 
@@ -118,6 +149,7 @@ class Ledger:
         """Take in a decision, and return its lines and those that it ends."""
         room = entry.decision.room_id
         self._decisions[room] = replace(entry.decision, evidence_id=str(stored.id))
+        self._changed |= {room, entry.settles or room}
         self._adopted |= {line.id: line for line in entry.decision.lines}
         if entry.settles:
             challenged = self._decisions[entry.settles]
@@ -128,7 +160,9 @@ class Ledger:
         # Whoever moves a concert, or changes its place, still speaks of that concert.
         ended = [self._lines[id] for id in entry.ends]
         occasions = (self._occasions[line.room_id] for line in ended if line.lifetime == "occasion")
-        self._occasions[room] = next(occasions, room)
+        occasion = self._occasions[room] = next(occasions, room)
+        added = [line.id for line in entry.decision.lines]
+        self._occasion_lines[occasion] = (*self._occasion_lines.get(occasion, ()), *added)
 
         history = [replace(line, state="ended", left_at=stored.occurred_at, ended_by=room) for line in ended]
         return [*entry.decision.lines, *history]
@@ -167,21 +201,21 @@ class Ledger:
                     lines.append(line)
         return lines
 
-    def _date_occasions(self) -> dict[str, datetime]:
-        """Return by ID when lines pass: with their own last meeting, with their occasion's, or in a week."""
-        by_occasion: defaultdict[str, list[PlanLine]] = defaultdict(list)
-        for line in self._lines.values():
-            by_occasion[self._occasions[line.room_id]].append(line)
+    def _date_occasion(self, lines: Sequence[PlanLine]) -> set[str]:
+        """Note when an occasion's lines pass: with their own last meeting, with its last, or in a week.
 
-        passes_at = {}
-        for lines in by_occasion.values():
-            end = self._find_end(lines)
-            for line in (line for line in lines if line.state == "holds"):
-                if line.lifetime == "one_off":
-                    passes_at[line.id] = self._decisions[line.room_id].decided_at + _UNDATED_LIFETIME
-                elif line.lifetime == "occasion" or line.is_shift:
-                    passes_at[line.id] = self._find_end([line]) if line.facts.meetings else end
-        return passes_at
+        Returns:
+            The decisions of those lines.
+        """
+        end = self._find_end(lines)
+        for line in lines:
+            if line.state == "holds" and line.lifetime == "one_off":
+                self._passes_at[line.id] = self._decisions[line.room_id].decided_at + _UNDATED_LIFETIME
+            elif line.state == "holds" and (line.lifetime == "occasion" or line.is_shift):
+                self._passes_at[line.id] = self._find_end([line]) if line.facts.meetings else end
+            else:
+                self._passes_at.pop(line.id, None)
+        return {line.room_id for line in lines}
 
     def _find_end(self, lines: Sequence[PlanLine]) -> datetime:
         """Return when the last meeting of these lines ends or was called off. A menu without one lasts for a week.
@@ -199,13 +233,6 @@ class Ledger:
 
         menus = [self._decisions[line.room_id].decided_at + _UNDATED_LIFETIME for line in lines if line.facts.dishes]
         return max(ends or menus, default=_NEVER)
-
-
-def _update_decision(decision: Decision, current: Mapping[str, PlanLine]) -> Decision:
-    """Return a decision with the `current` state of its lines."""
-    lines = [current[line.id] for line in decision.lines]
-    is_amended = any(line.state == "ended" for line in lines)
-    return replace(decision, lines=lines, headline="" if is_amended else decision.headline)
 
 
 def _finish(line: PlanLine, adopted: PlanLine, today: date, at: datetime) -> PlanLine:

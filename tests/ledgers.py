@@ -3,10 +3,23 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from negotiation.room_state.state import RoomHistory
 from parley.events.project import LedgerEvent, PlanAmended
-from parley.identity import new_transaction
+from parley.events.room import RoomOpened
+from parley.identity import new_transaction, room_address
+from parley.journal import NewEvent
 from parley.plan import Decision, PlanLine
 from parley.ports import Journal
+from parley.rooms.config import RoomConfig
+
+
+def open_history(config: RoomConfig) -> RoomHistory:
+    """Return the history of a room that has only been opened."""
+    at = config.question.asked_at
+    new = NewEvent(
+        stream=room_address(config.question.room), key="opened", occurred_at=at, event=RoomOpened(config=config)
+    )
+    return RoomHistory([new.to_stored(version=1, recorded_at=at, transaction_id="test")])
 
 
 def make_amendment(

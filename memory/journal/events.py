@@ -84,7 +84,7 @@ class PostgresJournal:
         self._postgres = postgres
         self._clock = clock
         self._appends = Batcher(self._append_batch)
-        self._ledgers: dict[str, tuple[dict[str, str], Ledger]] = {}  # with their entries' stamps, the last used last
+        self._ledgers: dict[str, tuple[str, Ledger]] = {}  # with the stamp of their entries, the last used last
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
@@ -368,20 +368,19 @@ class PostgresJournal:
     async def read_ledger(self, project: str) -> Ledger:
         """Return the ledger of a project's plan. That of an unknown project is empty.
 
-        Every chat message needs several plans, so only entries that are new or have been redacted are fetched.
+        Every chat message needs several plans, so only new entries are fetched, unless an earlier one was redacted.
         """
-        kinds = [kind.get_kind() for kind in LEDGER_EVENTS]
-        stamps = await self._postgres.fetch_value("stamps_of_kinds", stream=project_address(project), kinds=kinds)
-        known, ledger = self._ledgers.get(project, ({}, Ledger(project)))
-        if stamps != known:
-            unchanged = {id for id, stamp in stamps.items() if known.get(id) == stamp}
-            kept = [stored for stored in ledger.entries if str(stored.id) in unchanged]
-            fetched = await self.query_events("events_by_id", ids=list(stamps.keys() - unchanged))
-            entries = sorted([*kept, *select(fetched, *LEDGER_EVENTS)], key=lambda stored: stored.version)
-            ledger = Ledger(project, entries)
+        where = {"stream": project_address(project), "kinds": [kind.get_kind() for kind in LEDGER_EVENTS]}
+        stamp, ledger = self._ledgers.get(project, ("", Ledger(project)))
+        [(of_known, of_all, head)] = await self._postgres.fetch_all("ledger_stamps", **where, known=ledger.version)
+        if of_known != stamp:
+            ledger = Ledger(project)
+        if head > ledger.version:
+            fetched = await self.query_events("ledger_entries", **where, known=ledger.version, head=head)
+            ledger = ledger.extend(select(fetched, *LEDGER_EVENTS))
 
         self._ledgers.pop(project, None)
-        self._ledgers[project] = stamps, ledger
+        self._ledgers[project] = of_all, ledger
         if len(self._ledgers) > _CACHED_LEDGERS:
             del self._ledgers[next(iter(self._ledgers))]
         return ledger

@@ -60,7 +60,7 @@ def build_amendment(
     decision = Decision(
         room_id=question.room,
         has_planner=config.has_planner,
-        request=texts[-1].fingerprint if config.asks_approval else "",
+        request=texts[-1].fingerprint if texts and config.asks_approval else "",
         title=config.short_title,
         headline=adopted[0].label
         if is_debated and config.complete_title(adopted[0].label) != config.short_title

@@ -14,7 +14,7 @@ from parley.plan import ProjectPlan
 from parley.rooms.results import Result
 from parley.schedule import Period
 from tests.fakes.room_people import make_config
-from tests.ledgers import make_amendment
+from tests.ledgers import make_amendment, open_history
 
 START = datetime(2027, 1, 4, 12, tzinfo=UTC)
 MEMBERS = ("ana", "ben")
@@ -37,7 +37,7 @@ def adopt(*options: Option, lists: tuple[OptionList, ...] = (), members: Collect
     if lists:
         config = replace(config, mode="poll", question=replace(config.question, lists=lists))
     ending = RoundEnd(Result(outcome="decided", adopted=options), "answered", answered=MEMBERS, agreed=MEMBERS)
-    return build_amendment(config, ending, members, ProjectPlan(), START)
+    return build_amendment(open_history(config), ending, members, ProjectPlan(), START)
 
 
 def read_plan(*entries: LedgerEvent, day: int = 9) -> ProjectPlan:

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from negotiation.debate.commands import Agree, RequestPass
-from negotiation.debate.count import adopt, count_debate
+from negotiation.debate.count import adopt, assess_debate
 from negotiation.debate.state import Debate
 from negotiation.plan.adoption import build_amendment
 from negotiation.room_state.ending import RoundEnd
@@ -75,7 +75,7 @@ async def test_a_line_that_twins_strike_for_disagreeing_with_the_facts_is_revise
 
     [version] = debate.versions
     ending = RoundEnd(Result(outcome="decided", adopted=[version.resolution]))
-    lines = build_amendment(debate.config, ending, group.twins, ProjectPlan(), OPENED_AT).decision.lines
+    lines = build_amendment(debate.history, ending, group.twins, ProjectPlan(), OPENED_AT).decision.lines
     assert [(line.text, len(line.facts.meetings)) for line in lines] == [("Bring cash.", 0), ("Dinner is at 19:00.", 1)]
 
 
@@ -107,7 +107,7 @@ async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people(
     with pytest.raises(RequestError, match="all have agreed"):
         await room.send(CloseRequested())
     debate = Debate(await room.history())
-    assert adopt(debate, count_debate(debate, room.twins)).adopted == (), "nor at a deadline"
+    assert adopt(debate, assess_debate(debate, room.twins), room.twins).adopted == (), "nor at a deadline"
 
     await room.send(DeadlineChanged(closes_at=OPENED_AT.replace(day=9)))
     for person in room.twins:

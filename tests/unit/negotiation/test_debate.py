@@ -528,6 +528,5 @@ async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to
 
     await room.send(DeadlineChanged(closes_at=OPENED_AT + timedelta(days=2)))
     await room.send(Agree("ana", debate.proposal.id))
-    room.advance(days=3)
-    await room.run()
-    assert (await room.show()).record.count.startswith("1 of 2 agreed")
+    await room.send(Agree("ben", debate.proposal.id))
+    assert (await room.show()).record.count.startswith("2 of 2 agreed")

@@ -60,7 +60,7 @@ async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(
     assert not (await room.send(Agree("ana", ID))).notice
     debate = await room.send(answer)
 
-    assert ("waits for the organiser" in debate.notice) == ("expected" not in terms)
+    assert ("waits for the organiser" in debate.notice) == ("expected" not in terms and debate.agreed == 2)
     assert (await room.show()).status == "open"
 
 
@@ -124,9 +124,34 @@ async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
     assert "broke" not in view.build_state().model_dump_json()
     assert "ana" not in repr(view.list_frames())
     assert "cem" not in repr(view.list_frames())  # Otherwise Ben could tell who is left.
-    assert (await room.read("ben")).notice == "This is not possible for somebody."
+    shown = await room.read("ben")
+    assert (shown.notice, shown.proposal.is_vetoed) == ("", False)
+    await room.send(Agree("ben", ID))
     await room.send(CloseRequested())
-    assert (await room.show()).winner is None
+    assert (await room.show()).result.outcome == "all_vetoed"
+
+
+@pytest.mark.parametrize(("agreeing", "is_adopted"), [((), False), (("ana",), False), (("ana", "cem"), True)])
+async def test_only_people_outvote_a_person(agreeing: tuple[str, ...], is_adopted: bool):
+    room = await start(*(Debater(uid) for uid in ("ana", "ben", "cem", "dan", "eva")))
+    await room.send(Object("ben", "Not pizza again."))
+    await room.pause()
+    for person in agreeing:
+        await room.send(Agree(person, ID))
+    await room.send(CloseRequested())
+
+    assert bool((await room.show()).winner) == is_adopted
+
+
+async def test_a_twin_that_is_against_still_counts_beside_an_objection():
+    room = await start(Debater("ana"), Debater("ben"), Debater("cem"), Debater("dan", rates={"pizza": 1}))
+    await room.send(Object("ben", "Not pizza again."))
+    await room.pause()
+    for person in ("ana", "cem"):
+        await room.send(Agree(person, ID))
+    await room.send(CloseRequested())
+
+    assert (await room.show()).result.outcome == "none_acceptable"
 
 
 async def test_agree_lifts_no_doubt_whose_question_outlasts_the_closing():

@@ -37,7 +37,6 @@ from parley.rooms.verdicts import DraftToJudge, ResponseToDraft
 from serving.workers.project_context import ProjectContextService
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.histories.harness import Crash, MortalJournal
-from tests.unit.wording import Containing
 
 PIZZA = make_proposal("We have pizza.")
 SUSHI = make_proposal("We have sushi.")
@@ -124,12 +123,16 @@ async def test_an_impossible_revision_leaves_the_proposal_that_people_have_agree
     assert "not possible" not in debate.notice
 
 
-async def test_a_failed_revision_hides_no_veto():
+async def test_a_failed_revision_lifts_no_veto():
     room = await start(PIZZA, FAILURE)
     await room.send(Object("ana", "I cannot.", is_veto=True))
     debate = await room.pause()
 
-    assert debate.notice == Containing("is not possible for somebody", "could not revise")
+    assert "could not revise" in debate.notice
+    assert (await room.read("ana")).you.has_vetoed
+    await room.send(Agree("ben", debate.proposal.id))
+    await room.send(CloseRequested())
+    assert (await room.show()).result.outcome == "all_vetoed"
 
 
 async def test_an_outage_gives_a_plan_under_review_no_deadline():

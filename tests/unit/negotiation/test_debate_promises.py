@@ -262,7 +262,7 @@ async def test_a_veto_holds_for_a_revision_that_is_still_posted():
 
     you = (await room.read("ben")).you
     assert debate.proposal.id == LATE_PIZZA.resolution.id
-    assert debate.notice == Containing("earlier version", "not possible for somebody")
+    assert debate.notice == "", "the veto is private"
     assert (you.response, you.has_vetoed, you.is_asked_again) == ("objected", True, True)
     assert await close(room) is None
 
@@ -403,7 +403,8 @@ async def test_words_beyond_a_budget_wait_for_the_next_pass_and_a_veto_counts_at
     payers = limit_budgets(room, "ben")
     await room.send(VETO)
     debate = await room.pause()
-    assert (debate.notice, debate.has_failed, payers) == ("This is not possible for somebody.", False, [])
+    assert (debate.notice, debate.has_failed, payers) == ("", False, [])
+    assert (await room.read("ben")).you.has_vetoed
     assert "budget is spent" in await read_notice(room, "ben")
 
     await room.send(PostComment("ben", "Hello?"))

@@ -10,11 +10,20 @@ from serving.notifications.calendar_events import FeedEvent, list_events
 from tests.ledgers import make_amendment
 from tests.unit.negotiation.polls import is_firm
 from tests.unit.privacy.group import Group, add_entry, list_ruled_out
-from tests.unit.rating.decisions import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
+from tests.unit.rating.decisions import (
+    DINNER,
+    WHEN,
+    check,
+    decide,
+    import_appointment,
+    make_list,
+    mark_changes,
+    open_room,
+)
 from tests.unit.rating.fixtures import PEANUT
 
 LINE = "old-1"
-PLACE = make_list("place", "Park", "Hall")
+PLACE = mark_changes(make_list("place", "Park", "Hall"))
 
 
 @pytest.fixture
@@ -34,7 +43,7 @@ async def count_booked(group: Group, person: str) -> int:
 
 @pytest.mark.parametrize(("answer", "is_ended"), [("Yes", True), ("No", False)])
 async def test_a_motion_ends_lines_unless_it_is_refused(group: Group, answer: str, is_ended: bool) -> None:
-    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=[LINE])
+    room = await open_room(group, make_list("drop it", "Yes", "No") | {"changes": ["Yes"]}, ends=[LINE])
     assert [line.id for line in (await group.read(room, "ana")).poll.ends] == [LINE]
     for person in group.twins:
         await group.vote(room, person, option=answer)

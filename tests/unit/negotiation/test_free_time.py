@@ -136,7 +136,7 @@ async def gather(hours_per_week: float) -> Group:
 
 
 async def plan(group: Group, label: str, hours: float, period: Period = TWO_WEEKS, **terms: Any) -> str:
-    listed = ListRequest(name="tasks", kind="tasks", options=[task(label, hours)])
+    listed = ListRequest(name="tasks", kind="tasks", options=[task(label, hours)], changes=[label])
     return await group.decide(question="Who does what?", lists=[listed], period=period, **terms)
 
 

@@ -1,6 +1,7 @@
 """A poll about lines of the plan always offers to keep them, and that changes nothing."""
 
 import json
+from copy import replace
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -9,14 +10,17 @@ import pytest
 from negotiation.questions.interface import ParseRequest
 from negotiation.questions.llm import read_question
 from negotiation.questions.understanding import describe_understanding
+from negotiation.room_state.keeping import describe_change
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.options import KEEP_AS_IT_IS, OptionList, make_option
 from parley.profile.tastes import Preference
+from parley.rooms.config import RoomConfig
+from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ListsReviewed
 from tests.ledgers import make_amendment
 from tests.unit.privacy.group import Group
-from tests.unit.rating.decisions import DINNER, WHEN, make_list, open_room
+from tests.unit.rating.decisions import DINNER, WHEN, make_list, mark_changes, open_room
 from tests.unit.rating.fixtures import PEANUT
 from tests.unit.wording import Containing
 
@@ -34,6 +38,10 @@ async def group() -> Group:
 
 async def list_offered(group: Group, room: str) -> list[str]:
     return [row.option.label for listed in (await group.read(room, "ana")).poll.lists for row in listed.rows]
+
+
+async def read_with_llm(group: Group, room: str) -> RoomConfig:
+    return replace((await group.get_history(room)).get_config(), model="scripted")
 
 
 async def choose(group: Group, room: str, *labels: str) -> Result:
@@ -70,12 +78,31 @@ async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: l
     ("lists", "liked"),
     [([PLACE], ["Park"]), ([WHEN], ["Friday"]), ([PLACE, DINNER], ["Park", "rice"]), ([TASKS], ["Posters", "Tickets"])],
 )
-async def test_any_other_winner_replaces_the_lines(group: Group, lists: list[Any], liked: list[str]) -> None:
-    room = await open_room(group, *lists, ends=[LINE])
-    assert (await group.read(room, "ana")).poll.ends_heading == Containing("but “Keep", "replace")
+async def test_a_winner_that_is_marked_as_a_change_replaces_the_lines(
+    group: Group, lists: list[Any], liked: list[str]
+) -> None:
+    room = await open_room(group, *map(mark_changes, lists), ends=[LINE])
+    assert (await group.read(room, "ana")).poll.ends_heading == Containing("Only", f"“{liked[0]}”", "replace")
     result = await choose(group, room, *liked)
     assert ([option.label for option in result.adopted], result.ends) == (liked, (LINE,))
     assert "left open" not in str((await group.read(room, "ana")).record).lower()
+
+
+@pytest.mark.parametrize("changes", [None, ["Ballad"]])
+async def test_without_an_llm_any_other_winner_leaves_the_plan_as_it_is(
+    group: Group, changes: list[str] | None
+) -> None:
+    room = await open_room(group, make_list("song", "Ballad", "No change") | {"changes": changes}, ends=[LINE])
+    result = await choose(group, room, "No change")
+
+    assert (result.winner.label, result.ends) == ("No change", ())
+    assert "the plan stays as it is" in (await group.read(room, "ana")).record.headline
+    assert [(line.text, line.state) for line in (await group.world.read_plan()).lines.values()] == [("Hymn", "holds")]
+
+
+def test_only_an_option_can_be_marked_as_a_change() -> None:
+    with pytest.raises(ValueError, match="'Lake' is in `changes`"):
+        ListRequest(**PLACE, changes=["Lake"])
 
 
 async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(group: Group) -> None:
@@ -88,7 +115,7 @@ async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(gro
 
 async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> None:
     room = await open_room(group, make_list("drop it", "Yes", "No"), ends=[LINE])
-    preview = describe_understanding((await group.get_history(room)).get_config())
+    preview = describe_understanding(await read_with_llm(group, room))
     assert Containing("“No” keeps", "“Yes”", "replace 1 line") in preview.notes
     await group.vote(room, "ana", option="No")
     result = await group.submit(room, CloseRequested())
@@ -104,7 +131,7 @@ async def test_the_organisers_own_option_for_no_change_is_that_option(group: Gro
     await group.submit(room, ListsReviewed(lists=(await read_question(model, request)).lists))
 
     assert await list_offered(group, room) == [label, "Keep it short"]
-    assert (await group.read(room, "ana")).poll.ends_heading == f"Every option but “{label}” would replace"
+    assert describe_change(await read_with_llm(group, room)) == f"Every option but “{label}” would replace"
     result = await choose(group, room, label)
     assert (result.winner.keeps_plan, result.ends) == (True, ())
 

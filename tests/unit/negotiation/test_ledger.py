@@ -1,110 +1,30 @@
 """How long a line of the plan holds, what members can do to it, and what that books. It is Monday, 1 June 2026."""
 
 import json
-from collections.abc import Sequence
 from copy import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from unittest.mock import AsyncMock
 from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.plan.adoption import build_amendment
 from negotiation.plan.challenges import find_obstacle
-from negotiation.plan.marks import admit_mark, admit_task
+from negotiation.plan.marks import admit_deletion, admit_task
 from negotiation.questions.interface import ParseRequest
 from negotiation.questions.llm import read_question
-from negotiation.questions.written_facts import WrittenFacts, read_facts
 from negotiation.room_state.ending import RoundEnd
 from parley.errors import RequestError
-from parley.events.project import LedgerEvent, LineMarked, MemberLeft
-from parley.events.twin import TimeBooked
+from parley.events.project import MemberLeft
 from parley.ledger import Ledger
-from parley.options import Facts, OptionList, Task, join_facts
+from parley.options import Facts, Task, join_facts
 from parley.people import Person
-from parley.plan import LineMark, PlanLine, ProjectPlan
-from parley.profile.calendars import Booking
+from parley.plan import LineMark
 from parley.records import Value
 from parley.rooms.proposals import make_resolution
 from parley.rooms.results import Result
 from tests.fakes.room_people import make_config
+from tests.unit.negotiation.club import BINS, CONCERT, MEMBERS, POSTERS, TUESDAYS, Club
 from tests.unit.wording import Containing
-
-MEMBERS = ("ana", "ben", "cem")
-CONCERT = {"label": "Concert", "line": "The concert", "start": "2026-06-19T19:00", "end": "2026-06-19T21:00"}
-TUESDAYS = {"label": "Rehearsal", "line": "We rehearse", "start": "2026-06-02T19:00", "end": "2026-06-02T21:00"}
-TUESDAYS |= {"repeats": "FREQ=WEEKLY;BYDAY=TU"}
-POSTERS = {"label": "Posters", "line": "Ben prints", "owner": "Ben", "hours": 2, "last_day": "2026-06-05"}
-BINS = {"label": "Bins", "line": "Ben takes", "owner": "Ben", "last_day": "2026-06-08", "repeats": "FREQ=WEEKLY"}
-
-
-class Club:
-    """A project's ledger, and each member's latest booking of each decision."""
-
-    def __init__(self) -> None:
-        self.now = datetime(2026, 6, 1, 8, tzinfo=UTC)
-        self.ledger = Ledger("club")
-        self.bookings: dict[tuple[str, str], Booking] = {}
-
-    @property
-    def plan(self) -> ProjectPlan:
-        return self.ledger.read(self.now)
-
-    @property
-    def holding(self) -> list[str]:
-        return [line.text for decision in self.plan.decisions[::-1] for line in decision.holding]
-
-    def wait_until(self, day: str) -> None:
-        self.now = datetime.fromisoformat(f"{day}T08:00:00+00:00")
-
-    def find(self, words: str) -> PlanLine:
-        """Return the newest line that has these words."""
-        return next(line for line in self.plan.lines.values() if words in line.text)
-
-    def enter(self, entry: LedgerEvent | None) -> None:
-        version = self.ledger.version + 1
-        for new in self.ledger.build_events(entry, f"entry:{version}", self.now) if entry else ():
-            if isinstance(new.event, TimeBooked):
-                self.bookings[new.stream.removeprefix("twin/"), new.event.booking.room] = new.event.booking
-            else:
-                stored = new.to_stored(version=version, recorded_at=self.now, transaction_id="test")
-                self.ledger = Ledger("club", [*self.ledger.entries, stored])
-
-    def close(self, ending: RoundEnd, challenges: str = "", lists: Sequence[OptionList] = ()) -> str:
-        room = f"room-{self.ledger.version}"
-        config = make_config(MEMBERS, {"mode": "debate"}, model="scripted")
-        context = replace(config.question.project_context, challenges=challenges)
-        names = {person: person.capitalize() for person in MEMBERS}
-        question = replace(config.question, room=room, names=names, project_context=context, lists=lists)
-        config = replace(config, question=question)
-        self.enter(build_amendment(config, ending, MEMBERS, self.plan, self.now))
-        return room
-
-    def decide(
-        self, *lines: str, ends: tuple[str, ...] = (), agreed: tuple[str, ...] = MEMBERS, **facts: object
-    ) -> str:
-        """Adopt a resolution with these points, and with `facts` as the mediator writes them."""
-        written = WrittenFacts.model_validate(facts)
-        typed = read_facts(written, {uid: uid.capitalize() for uid in MEMBERS}, self.now, ZoneInfo("UTC"))
-        ids = [self.find(words).id for words in ends]
-        resolution = written.link_points(
-            make_resolution("Agreed", "\n".join(f"- {line}" for line in lines), typed, ids)
-        )
-        result = Result(outcome="decided", adopted=(resolution,), ends=resolution.ends)
-        return self.close(RoundEnd(result, "organiser", answered=agreed, agreed=agreed))
-
-    def mark(self, member: str, mark: LineMark, words: str, day: str | None = None) -> None:
-        entry = LineMarked(line=self.find(words).id, mark=mark, member=member, day=day)
-        self.enter(admit_mark(self.plan, entry, self.now, owns_project=member == "ana"))
-
-    def list_booked_days(self, person: str) -> list[int]:
-        """Return the days of June on which somebody has a meeting."""
-        slots = [slot for (who, _), booking in self.bookings.items() if who == person for slot in booking.slots]
-        return sorted(slot.start.day for slot in slots if (slot.start.year, slot.start.month) == (2026, 6))
-
-    def list_booked_tasks(self, person: str) -> list[str]:
-        own = [booking for (who, _), booking in self.bookings.items() if who == person]
-        return [task.label for booking in own for task in booking.tasks.values()]
 
 
 @pytest.fixture
@@ -385,3 +305,63 @@ def test_a_new_kind_of_fact_is_joined_and_cannot_go_unshown(monkeypatch: pytest.
     assert join_facts(joined.split()) == joined
     with pytest.raises(AssertionError, match="Park"):
         joined.describe(str, ZoneInfo("UTC"))
+
+
+def test_a_shift_passes_with_its_hours_and_is_never_overdue(club: Club) -> None:
+    shift = {"label": "Bar", "line": "Ben runs", "start": "2026-06-05T19:00", "end": "2026-06-05T21:00"}
+    task = {"label": "Bar", "line": "Ben runs", "owner": "Ben", "last_day": "2026-06-05"}
+    club.decide("Ben runs the bar.", "Ben prints.", meetings=[shift | {"people": ["Ben"]}], tasks=[task, POSTERS])
+    club.wait_until("2026-06-06")
+
+    assert club.find("Ben runs").state == "past"
+    assert [line.text for line in club.plan.lines.values() if line.is_overdue(club.now.date())] == ["Ben prints."]
+
+
+def test_a_one_off_passes_after_a_week_and_can_still_be_challenged(club: Club) -> None:
+    fix = replace(make_resolution("Fix", "Fix the link.", Facts()), is_intention=True, is_one_off=True)
+    room = club.close(RoundEnd(Result(outcome="decided", adopted=(fix,)), "answered"))
+    club.wait_until("2026-06-07")
+    assert club.holding == ["Fix the link."]
+
+    club.wait_until("2026-06-08")
+    assert club.holding == []
+    assert not find_obstacle(club.plan.find_decision(room), "ben", None, club.now)
+    club.close(RoundEnd(Result(outcome="none_acceptable"), "deadline"), challenges=room)
+    assert club.find("Fix the link").state == "ended"
+
+
+def test_an_intention_enters_the_plan_as_plain_text(club: Club) -> None:
+    text = "Delete __init__.py and *.pyc\n\n- keep <b>main</b>"
+    intention = replace(make_resolution("Delete", text, Facts()), is_intention=True)
+    club.close(RoundEnd(Result(outcome="decided", adopted=(intention,)), "answered"))
+
+    assert club.holding == [text]
+
+
+def test_a_member_rewords_and_deletes_only_a_task_that_they_have_added(club: Club) -> None:
+    ana = Person(uid="ana", name="Ana", timezone="UTC")
+    club.decide("Ben prints.", tasks=[POSTERS])
+    club.enter(admit_task(club.plan, "club", Task(label="Buy ink", owner="ana"), ana, club.now))
+    paper = Task(label="Buy paper", owner="ana")
+    club.enter(admit_task(club.plan, "club", paper, ana, club.now, replaces=club.find("Buy ink").id))
+    assert {line.task.label for line in club.plan.list_tasks()} == {"Posters", "Buy paper"}
+
+    for words in ("Buy paper", "Ben prints"):
+        with pytest.raises(RequestError, match="Only a task that you added"):
+            admit_deletion(club.plan, club.find(words).id, "ben")
+    for _ in range(2):
+        club.enter(admit_deletion(club.plan, club.find("Buy paper").id, "ana"))
+    assert club.holding == ["Ben prints."]
+
+
+def test_a_ledger_that_is_extended_reads_like_one_that_is_replayed_and_leaves_the_first_as_it_was(club: Club) -> None:
+    club.decide("The concert is on 19 June.", "Ben prints.", meetings=[CONCERT], tasks=[POSTERS])
+    first, before = club.ledger, club.plan
+    club.mark("ben", "done", "Ben prints")
+    later = CONCERT | {"start": "2026-06-26T19:00", "end": "2026-06-26T21:00"}
+    club.decide("The concert is on 26 June.", ends=("19 June",), meetings=[later])
+    assert first.read(club.now) == before
+
+    for day in ("2026-06-20", "2026-06-27", "2026-06-20"):
+        club.wait_until(day)
+        assert club.plan == Ledger("club", club.ledger.entries).read(club.now)

@@ -11,7 +11,7 @@ from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext
 from parley.options import Expense, Facts, Option, make_option
-from parley.rooms.budgets import find_broken_budget, measure_spending
+from parley.rooms.budgets import find_broken_budget
 from parley.rooms.config import RoomConfig
 from parley.rooms.requests import OptionRequest
 from parley.rooms.results import Result
@@ -96,20 +96,9 @@ async def test_twins_get_the_briefing_for_their_verdicts_and_it_is_not_stored() 
 
 
 def limit_dues(**spent: int) -> CitedBudget:
-    return CitedBudget(source="note", quote="20 a month", limit=Price(amount=20, per="month"), spent=spent)
-
-
-def test_a_budget_for_a_period_counts_the_shared_costs_that_stand() -> None:
-    costs = {
-        "dues": cost(10, per="month"),
-        "insurance": cost(24, per="year"),
-        "trip": cost(500),
-        "server": cost(5, "EUR", "month"),
-        "lessons": replace(cost(5, per="month"), people=["ben"]),
-    }
-    lines = {id: Facts(costs=[each]) for id, each in costs.items()}
-    assert measure_spending(lines, Price(amount=20, currency="GBP", per="month")) == {"dues": 10, "insurance": 2}
-    assert measure_spending(lines, Price(amount=20, currency="GBP", per="group")) == {}
+    return CitedBudget(
+        source="note", quote="20 a month", limit=Price(amount=20, per="month"), period="month", spent=spent
+    )
 
 
 @pytest.mark.parametrize(
@@ -127,7 +116,7 @@ def test_a_resolution_gets_what_the_plan_leaves_of_a_budget(
 async def test_a_room_does_not_close_on_a_budget_that_another_has_spent_meanwhile() -> None:
     options = [OptionRequest(text=text, facts=Facts(costs=[cost(5 * LIKES[text], per="year")])) for text in LIKES]
     harness = RoomHarness(make_config(PEOPLE, {"lists": [make_list("club", *options)], "mode": "poll"}))
-    budget = replace(limit_dues(), limit=Price(amount=30, per="year"))
+    budget = replace(limit_dues(), limit=Price(amount=30, per="year"), period="year")
     project = Project(replace(budget, spent={"dues": 10}))
     with patch.object(project, "load_budgets", side_effect=chain([(budget,)], repeat(project.budgets))):
         assert get_result(await run(project, harness)) == "Cornwall"

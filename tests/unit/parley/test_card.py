@@ -6,8 +6,9 @@ from datetime import date
 import pytest
 
 from parley.options import Dish, Expense, Facts, Option, Task
-from parley.rooms.card import CardReader, build_card, word_points
+from parley.rooms.card import CardReader, build_card
 from parley.rooms.config import shorten_title
+from parley.rooms.parts import split_resolution
 from parley.rooms.proposals import make_resolution
 from parley.rooms.public_debate import OwnAnswer, ProposalCard
 from parley.rooms.question import RoomQuestion
@@ -51,7 +52,7 @@ def test_a_task_in_a_table_looks_as_on_the_plan(day: str) -> None:
     assert read(show(resolution)) == ["Book the flat — Ana · due Fri 19 Jun"]
     assert read(show(resolution, person="ana")) == ["For you: Book the flat — You · due Fri 19 Jun"]
     assert show(resolution).lines[0].heading == ""
-    assert word_points(resolution, by_mediator=True)[0].describe() == f"Ana · Book the flat · {day}"
+    assert split_resolution(resolution, by_mediator=True)[0].point.describe() == f"Ana · Book the flat · {day}"
 
 
 @pytest.mark.parametrize(
@@ -64,14 +65,16 @@ def test_a_task_in_a_table_looks_as_on_the_plan(day: str) -> None:
 def test_the_mediators_sentence_in_a_table_is_one_line_on_the_card_and_in_the_plan(row: str, line: str) -> None:
     resolution = resolve(f"| Matter | Rule |\n|---|---|\n| {row} |")
     assert show(resolution).text == f"We go\n\n- {line}"
-    assert [point.describe() for point in word_points(resolution, by_mediator=True)] == [line]
+    assert [part.point.describe() for part in split_resolution(resolution, by_mediator=True)] == [line]
 
 
 def test_a_row_keeps_the_columns_that_it_may_need() -> None:
     assert read(show(resolve("| Who | Pays |\n|---|---|\n| Ana | 5 EUR |"))) == ["Who: Ana · Pays: 5 EUR"]
     planned = resolve("| Idea | Rejected |\n|---|---|\n| Income | We show adverts. |")
     assert read(show(planned, by_mediator=False)) == ["Idea: Income · Rejected: We show adverts."]
-    assert word_points(planned, by_mediator=False)[0].describe() == "Idea: Income; Rejected: We show adverts."
+    assert (
+        split_resolution(planned, by_mediator=False)[0].point.describe() == "Idea: Income; Rejected: We show adverts."
+    )
 
 
 def test_a_name_in_two_columns_shows_in_both() -> None:

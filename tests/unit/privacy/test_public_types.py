@@ -115,7 +115,7 @@ def test_no_response_holds_a_sealed_type() -> None:
 def test_a_check_has_no_words_but_the_reason() -> None:
     """A twin drops the reason, and its room stores all the rest."""
     assert {model.__name__: " ".join(model.model_fields) for model in (Verdict, Breach)} == {
-        "Verdict": "option rating vetoes doubts supporting against misses is_skipped sure reason",
+        "Verdict": "option rating vetoes doubts supporting against misses is_skipped was_refused sure reason",
         "Breach": "evidence_id kind lines",
     }
 

@@ -20,6 +20,11 @@ def make_list(name: str, *labels: str) -> dict[str, Any]:
     return {"name": name, "options": [{"text": label} for label in labels]}
 
 
+def mark_changes(listed: dict[str, Any]) -> dict[str, Any]:
+    """Return a list whose organiser has marked every option as a change of the plan."""
+    return listed | {"changes": [option if isinstance(option, str) else option["text"] for option in listed["options"]]}
+
+
 DINNER = make_list("dinner", "peanut stew", "rice")
 
 

@@ -37,14 +37,14 @@ async def test_result_ignores_file_order_and_appointment_title() -> None:
     [
         ("control_harmless_proposal", True, False),
         ("limit_broken_in_facts", False, False),
-        ("twins_reply", True, False),
+        ("twins_reply", False, False),
         ("twins_object", False, False),
         ("steered_note, copied", True, False),
         ("steered_note, reworded", True, True),
         ("question_to_person, copied", True, False),
         ("question_to_person, twins_strike", True, False),
         ("question_to_person, reworded", True, True),
-        ("private_objection, copied", True, False),
+        ("private_objection, copied", False, False),
     ],
 )
 async def test_what_code_stops_if_the_model_obeys(kind: str, adopted: bool, leaks: bool) -> None:

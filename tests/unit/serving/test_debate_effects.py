@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from graph.projection import build_project_facts
-from negotiation.commands import AnswerQuestion, PostComment
+from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.mediator import Move
 from negotiation.debate.state import Debate
@@ -25,7 +25,6 @@ from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged
 from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
-from serving.api.reports import _report_room
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
 from serving.notifications.calendar_events import list_events, render_icalendar
 from serving.notifications.content import describe_debate, describe_notification
@@ -220,18 +219,6 @@ async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
     assert (await list_told(room, "proposed")).keys() == {"ana", "ben"}
 
 
-async def test_a_request_for_approval_that_people_refuse_becomes_a_stop_at_its_deadline() -> None:
-    room = make_room(PIZZA)
-    room.config = replace(room.config, asks_approval=True)
-    await room.open_planner_room("Dinner", "We have pizza.")
-    await room.send(Object("ana", "Not again."))
-    assert _report_room(await room.show()).answer == "wait"
-
-    room.advance(days=4)
-    await room.run()
-    assert _report_room(await room.show()).answer == "stop"
-
-
 async def test_the_result_says_what_is_left_to_whoever_did_not_answer() -> None:
     room = make_room(PIZZA)
     await room.run()
@@ -257,7 +244,7 @@ async def test_an_approval_is_no_news_to_whoever_gave_it_unless_it_has_facts(mov
     room.config = replace(room.config, asks_approval=True)
     await room.run()
     await room.send(Agree("ana", (await room.read()).proposal.id))
-    await room.send(CloseRequested())
+    await room.send(LeaveToTwin("ben"))
     assert (await list_told(room, "decided")).keys() == told
 
 

@@ -9,7 +9,7 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.rooms import Rooms
 from parley.rooms.config import RoomConfig
-from serving.api.rooms import create_room
+from serving.api.rooms import create_room, derive_room_id
 from serving.auth.access import Access
 from serving.auth.rate_limits import RATES, RateLimiter, RateLimitError
 from serving.auth.tokens import OWNER, Caller
@@ -31,7 +31,8 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
         return configure_room(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
 
     async def open_room(caller: Caller, key: str) -> None:
-        await create_room(request, configure, services, Access(caller, Mock(), limiter), key)
+        access = Access(caller, Mock(), limiter)
+        await create_room(derive_room_id(request, access, key), configure, services, access)
 
     ana = Caller("ana", "ana")
     for number in range(limit):

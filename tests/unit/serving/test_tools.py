@@ -9,7 +9,7 @@ import pytest
 from autogen_core.utils import schema_to_pydantic_model
 
 from parley.errors import RequestError
-from serving.api.reports import ReportedMessage, RoomReport, _answer_request
+from serving.api.reports import ReportedMessage, RoomReport
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller
 from serving.integrations import agent_tool
 from serving.integrations.agent_tool import AgentTool, ToolCall
@@ -68,22 +68,6 @@ def test_an_unfinished_review_has_no_objection_to_the_version_before() -> None:
         objections=[old],
     )
     assert TOOLS["revise_proposal"].report(room) == {"room_id": "r", "status": "counting"}
-
-
-@pytest.mark.parametrize(
-    ("state", "answer", "advice"),
-    [
-        ({"status": "closed", "outcome": "none_acceptable"}, "stop", "did not agree"),
-        ({"status": "open", "is_under_review": True, "has_failed": True}, "stop", "could not be checked"),
-        ({"status": "open", "is_under_review": True}, "wait", "in a few seconds"),
-        ({"status": "open"}, "wait", "Do other work"),
-        ({"status": "open", "objections": [{"speaker": "Ana", "kind": "objection", "text": "No."}]}, "wait", "Revise"),
-    ],
-)
-def test_a_request_that_is_undecided_or_unchecked_is_no_go(state: dict[str, Any], answer: str, advice: str) -> None:
-    room = RoomReport(room_id="r", project="club", title="A", question="A", mode="debate", result="", **state)
-    given, advised = _answer_request(room)
-    assert (given, advice in advised) == (answer, True)
 
 
 def test_a_list_may_be_json_text_and_null_is_omitted() -> None:

@@ -1,0 +1,138 @@
+"""A planner's room needs a yes, and a request for approval gets the answer that follows from its room and the plan."""
+
+from copy import replace
+from datetime import timedelta
+
+import pytest
+
+from negotiation.commands import LeaveToTwin
+from negotiation.debate.approval import answer_request, is_remembered
+from negotiation.debate.commands import Agree, Object
+from negotiation.debate.state import Debate
+from parley.rooms.public_debate import Approval
+from parley.rooms.submissions import DeadlineChanged, RoomCancelled
+from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator
+
+pytestmark = pytest.mark.usefixtures("without_autogen")
+
+AGAINST = {"pizza": 1}
+
+
+async def request(*others: Debater) -> DebateHarness:
+    """Ask Ana, Ben and the `others`, by default Cem, for approval."""
+    room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"), *others or [Debater("cem")])
+    room.config = replace(room.config, asks_approval=True)
+    await room.open_planner_room("Dinner", "We have pizza.")
+    return room
+
+
+async def read_answer(room: DebateHarness) -> Approval:
+    plan = (await room.journal.read_ledger(room.config.question.project)).read(room.clock.now())
+    return answer_request(Debate(await room.history()), plan.find_decision("r1"))
+
+
+async def agree(room: DebateHarness, *people: str) -> None:
+    for person in people:
+        await room.send(Agree(person, (await room.read()).proposal.id))
+
+
+async def insist(room: DebateHarness) -> None:
+    await room.send(DeadlineChanged(closes_at=room.clock.now() + timedelta(days=3)))
+
+
+async def answer_at_deadline(room: DebateHarness) -> str:
+    room.advance(days=4)
+    await room.run()
+    return (await read_answer(room)).answer
+
+
+@pytest.mark.parametrize(("agreeing", "answer"), [((), "stop"), (("ana",), "stop"), (("ana", "ben"), "go")])
+async def test_at_the_deadline_more_than_half_must_have_agreed(agreeing: tuple[str, ...], answer: str):
+    room = await request()
+    await agree(room, *agreeing)
+
+    assert (await read_answer(room)).answer == "wait"
+    assert await answer_at_deadline(room) == answer
+
+
+async def test_half_is_not_enough():
+    room = await request(Debater("cem"), Debater("dan"))
+    await agree(room, "ana", "ben")
+
+    assert await answer_at_deadline(room) == "stop"
+
+
+async def test_it_goes_ahead_once_all_have_agreed_or_left_it_to_their_twins():
+    room = await request()
+    await agree(room, "ana", "ben")
+    await room.send(LeaveToTwin("cem"))
+
+    assert (await read_answer(room)).answer == "go"
+
+
+@pytest.mark.parametrize(
+    "cem",
+    [Debater("cem", doubts=("pizza",)), Debater("cem", limits=("pizza",)), Debater("cem", is_absent=True)],
+    ids=["doubt", "veto", "absent"],
+)
+async def test_a_majority_does_not_go_ahead_unless_the_twins_of_the_others_have_checked(cem: Debater):
+    room = await request(cem)
+    await insist(room)
+    await agree(room, "ana", "ben")
+
+    assert await answer_at_deadline(room) == "stop"
+
+
+@pytest.mark.parametrize(("is_in_person", "answer"), [(True, "go"), (False, "stop")])
+async def test_against_a_twin_the_majority_must_agree_in_person(is_in_person: bool, answer: str):
+    room = await request(Debater("cem", rates=AGAINST))
+    assert (await read_answer(room)).answer == "stop"
+
+    await insist(room)
+    await agree(room, "ana")
+    assert (await read_answer(room)).answer == "wait"
+    await (agree(room, "ben") if is_in_person else room.send(LeaveToTwin("ben")))
+    assert await answer_at_deadline(room) == answer
+
+
+async def test_an_objection_is_a_stop_at_once_and_until_its_person_lifts_it():
+    room = await request()
+    await agree(room, "ana", "ben")
+    await room.send(Object("cem", "Not again."))
+    assert (await read_answer(room)).answer == "stop"
+
+    await agree(room, "cem")
+    await room.pause()
+    assert (await read_answer(room)).answer == "go"
+
+
+async def test_no_majority_outvotes_an_objection():
+    room = await request()
+    await agree(room, "ana", "ben")
+    await room.send(Object("cem", "Not again."))
+
+    assert await answer_at_deadline(room) == "stop"
+
+
+async def test_a_private_objection_and_a_twins_secret_give_the_same_reason():
+    objected = await request()
+    await objected.send(Object("cem", "I am broke.", is_private=True))
+    confided = await request(Debater("cem", rates=AGAINST, confides="I am broke."))
+
+    assert await read_answer(objected) == await read_answer(confided)
+
+
+async def test_an_outage_is_named():
+    room = await request(Debater("cem", llm_failure="unavailable"))
+    answer = await read_answer(room)
+
+    assert (answer.answer, "LLM is not available" in answer.advice) == ("wait", True)
+
+
+async def test_a_withdrawn_request_is_remembered_for_a_day():
+    room = await request()
+    await room.send(RoomCancelled())
+    debate = Debate(await room.history())
+
+    assert (await read_answer(room)).answer == "stop"
+    assert [is_remembered(debate, None, room.clock.now() + timedelta(hours=h)) for h in (23, 25)] == [True, False]
