@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Mapping
 from copy import replace
-from string import digits
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.state import Debate
@@ -16,9 +15,8 @@ from parley.rooms.card import describe_own_facts
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
+from parley.text.markdown import disarm_markdown, escape_markdown
 from parley.text.quotation import join_sentences
-
-_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
 
 
 def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
@@ -63,13 +61,13 @@ def describe_for_person(
 
 
 def format_markdown(record: DecisionRecord) -> str:
-    """Return a record as CommonMark. Only the `text` of a debate is Markdown itself: all else is escaped."""
+    """Return a record as CommonMark. Only a debate's `text` keeps markup, and only what the page would show."""
     blocks = [f"# {escape_markdown(record.title)}"]
     if record.question != record.title:
         blocks.append(escape_markdown(record.question))
     blocks += [escape_markdown(record.byline), f"**{escape_markdown(record.headline)}**"]
     if record.text:
-        blocks.append(record.text)
+        blocks.append(disarm_markdown(record.text))
     for section in record.sections:
         blocks += [
             f"## {escape_markdown(section.title)}",
@@ -87,14 +85,3 @@ def _write_byline(history: RoomHistory) -> str:
     day = at.astimezone(ZoneInfo(question.timezone))
     names = config.format_names(question.participants or ["none"])
     return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
-
-
-def escape_markdown(text: str) -> str:
-    """Put text on one line, and disarm its inline markup and any list marker at its start."""
-    line = " ".join(text.split())
-    line = "".join(char for char in line if char >= " ").translate(_ESCAPES)  # a terminal would obey control characters
-
-    rest = line.lstrip(digits)
-    if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
-        return f"{line.removesuffix(rest)}\\{rest}"
-    return line

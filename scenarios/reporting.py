@@ -16,9 +16,9 @@ class Progress:
     """Shows a progress bar on a terminal, and otherwise prints a line every 10%."""
 
     def __init__(self, stream: TextIO) -> None:
-        self._console = Console(file=stream)
+        self._console = Console(file=stream, markup=False)
         self._bar = Bar(
-            TextColumn("{task.description}"),
+            TextColumn("{task.description}", markup=False),
             BarColumn(),
             MofNCompleteColumn(),
             TimeElapsedColumn(),
@@ -64,7 +64,7 @@ def print_table(title: str, rows: Mapping[str, Mapping[str, Figures]], stream: T
     for solver, families in rows.items():
         cells = [_format_figure(families[family][name]) for family, name in columns]
         table.add_row(solver.replace("_", " "), *cells)
-    Console(file=stream, width=None if stream.isatty() else 160).print(table)
+    Console(file=stream, width=None if stream.isatty() else 160, markup=False).print(table)
 
 
 def _format_figure(value: float | None) -> str:

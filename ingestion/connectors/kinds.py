@@ -1,9 +1,10 @@
 """Use the installed kinds of live source: say what each still needs, check a new connection, and fetch from one."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Generator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, partial
 from pkgutil import resolve_name
 from typing import Any
 
@@ -26,6 +27,7 @@ from parley.extras import format_install_hint, has_extra
 from parley.invalid_input import describe_failure
 from parley.plugins import load_plugins
 from parley.settings import Settings
+from parley.text.credentials import mask_known_secrets
 
 
 @cache
@@ -79,6 +81,7 @@ class Connectors:
 
         Raises:
             RequestError: If the kind is unknown or not set up, or its connector rejects the values.
+            IngestionError: If its connector fails.
         """
         if kind not in self.kinds:
             raise RequestError(f"{kind!r} is not a supported source.", 404, f"Use one of {', '.join(self.kinds)}.")
@@ -87,8 +90,9 @@ class Connectors:
         values = {declared.name_field: name, **values}
         if values.get("name", name) != name:
             raise RequestError("The name is given in the path.", 422, "Leave out the field `name`.")
-        connector, config = self.open(kind, values)
-        connector.validate(config)
+        with self._hide_secrets(kind, values):
+            connector, config = self.open(kind, values)
+            connector.validate(config)
 
         return ConnectionSpec(
             wanted={key: value for key, value in values.items() if key not in declared.secrets},
@@ -133,16 +137,28 @@ class Connectors:
     async def _call[T](
         self, kind: str, values: Mapping[str, Any], use: Callable[[Connector[Any, Any], ConnectorConfig], Awaitable[T]]
     ) -> T:
-        """Open a connector, and `use` it within its kind's time limit.
-
-        An undocumented error, such as that timeout, becomes a retryable one that names only its type. Its message
-        would be logged and shown, and an SDK's messages often quote a URL or a token.
-        """
-        connector, config = await asyncio.to_thread(self.open, kind, values)
-        try:
+        """Open a connector, and `use` it within its kind's time limit."""
+        with self._hide_secrets(kind, values):
+            connector, config = await asyncio.to_thread(self.open, kind, values)
             return await asyncio.wait_for(use(connector, config), self.kinds[kind].timeout_s)
-        except RejectedInputError, IngestionError:
-            raise
+
+    @contextmanager
+    def _hide_secrets(self, kind: str, values: Mapping[str, Any]) -> Generator[None]:
+        """Raise a connector's errors anew, without the connection's secrets, the operator's settings or any credential.
+
+        They are stored, logged and shown, and an SDK's messages often quote a URL or a token. An undocumented error,
+        such as a timeout, becomes a retryable one that names only its type.
+        """
+        secrets = [values.get(name) for name in self.kinds[kind].secrets] if kind in self.kinds else []
+        secrets += [value.get_secret_value() for value in self.settings.connectors.get(kind, {}).values()]
+        mask = partial(mask_known_secrets, secrets=secrets)
+        try:
+            yield
+        except RejectedInputError as error:
+            raise RejectedInputError(error.code, mask(str(error)), mask(error.what_to_do)) from None
+        except IngestionError as error:
+            wait = error.context.get("retry_after_s")
+            raise IngestionError(mask(str(error)), retryable=error.retryable, retry_after_s=wait) from None
         except (Exception, SystemExit) as error:  # noqa: BLE001
             raise retryable_error(f"The source could not be read ({type(error).__name__})") from None
 

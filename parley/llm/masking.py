@@ -1,7 +1,7 @@
 """Keep the credentials and encoded data in files and in a person's chat from providers.
 
-Each job that reads such text masks it as it enters the request. Questions, options and debates are not masked: the
-twins read what the group reads.
+Each job that reads such text masks it as it enters the request. A room's texts are not masked there: the twins read
+what the group reads. What a program sends is masked for both as it arrives, by `mask_request`.
 """
 
 import json
@@ -9,6 +9,8 @@ import re
 from collections.abc import Sequence
 from copy import replace
 from functools import lru_cache
+
+from pydantic import BaseModel
 
 from parley.ports import ChatMessage
 from parley.text.credentials import mask_secrets
@@ -18,6 +20,32 @@ _LABEL_REACH = 2_000  # characters. The head of a table can be far from its rows
 _STRUCTURE = re.compile(r'(^\[?\{".*\}\]?$|</?[a-z]+(?: [a-z]+="[\w :/+-]{0,20}")*/?>)', re.MULTILINE)
 """A line of JSON, or a tag."""
 _JSON_STRING = re.compile(r'(?P<key>"\w+": ?)?(?P<value>"(?:[^"\\]++|\\.)*+")')
+_PROSE_FIELDS = {
+    *("intention", "diff", "title", "text", "label", "owner", "name", "description", "topic", "note", "context"),
+    *("question", "options", "option", "ideas", "contains", "repeats", "after", "not_same_person"),
+    *("message", "content", "answer", "why", "words", "add", "reason", "wording", "rewrite", "searches"),
+}
+"""The fields of requests that hold words. Others hold IDs, addresses or tokens, which must arrive as they were sent."""
+
+
+def mask_request[M: BaseModel](request: M) -> M:
+    """Return a program's request without the credentials in its words. An agent pastes a diff without reading it.
+
+    Raises:
+        ValidationError: The marks make it invalid, such as too long.
+    """
+    sent = request.model_dump(exclude_unset=True)
+    masked = mask_fields(sent)
+    return request if masked == sent else request.model_validate(masked)
+
+
+def mask_fields(value: object, name: str = "") -> object:
+    """Mask the credentials in the prose fields of plain data, at any depth. `name` is the field that holds `value`."""
+    if isinstance(value, dict):
+        return {key: mask_fields(field, key) for key, field in value.items()}
+    if isinstance(value, list | tuple):
+        return type(value)(mask_fields(item, name) for item in value)
+    return mask_secrets(value) if isinstance(value, str) and name in _PROSE_FIELDS else value
 
 
 def mask_text(text: str) -> str:

@@ -1,12 +1,14 @@
 # ruff: noqa: E501, RUF001  patterns are read as one line
 """Find values that look like credentials: PINs, passwords, keys, and card, account and passport numbers.
 
-A value is recognised by its format or checksum, or by a label directly before it. An ordinary word is no such value,
-since people also discuss passwords: "the password is optional". Only its owner may ever be shown a credential.
+A value is recognised by its format or checksum, or by a label directly before it. An ordinary word is one only if it
+stands alone after a password's label, and describes none: people also write "the password is optional".
+Only its owner may ever be shown a credential.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from urllib.parse import quote, unquote
 
 SECRET_MARK = "[secret]"
 
@@ -30,15 +32,31 @@ _RECOVERY_PHRASE = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstell
 
 # What stands between a label and its value
 _PURPOSE = r"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des|del?|du)(?: (?!\d|and\b|but\b|und\b|aber\b)[\w'’@.-]+(?<!\.)){1,4}?)?"
-_IS = (
-    r"(?:[*\"']{0,2} ?[:=：|是为は][\s*:]*| (?:is|was|ist|war|lautet|est|es|é)(?: (?:still|now|immer|noch|jetzt))*:? )"
-)
+_VERB = r" (?:is|was|ist|war|lautet|est|es|é)(?: (?:still|now|immer|noch|jetzt))*:? "
+_SIGN = r"[*\"']{0,2}\]?(?: {0,30}(?::?=>?|:)| ?[：是为は])"
+_IS = rf"(?:(?:{_SIGN}|[*\"']{{0,2}} ?\|)[\s*:]*|{_VERB})"
 _OWN_PASSWORD = rf"\b(?:(?:my|mein|mon|mi) (?:(?:new|old|bank|e?mail|work|laptop|neues) )?|wi-?fi[ -]|wlan[ -]){_PASSWORD}{_PURPOSE}"
 
 # Values
 _TOKEN = r"[!-~À-ÿ]{2,200}(?<![.,;:)\"'`*|])"
-_MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[!-~]{{6}})(?=[!-~]{{0,60}}?[a-z])(?!\d+(?:-|[ap]m\b))(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
+_NO_CODE = r"(?!\$[({]|\{\{|\[secret]|(?:(?<==)|(?<== ))(?:[a-z_][\w.]*[(\[]|(?:self|args|os|process|config|settings)\.|\$(?-i:[A-Z_]+)\b))"
+"""Is no call, lookup or variable, which only says where a secret is kept."""
+_MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:){_NO_CODE}(?=[!-~]{{6}})(?=[!-~]{{0,60}}?[a-z])(?!\d+(?:-|[ap]m\b))(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
 """Is no word, time or amount: it has at least six characters, with a letter, and a digit or a sign inside."""
+_REMARK = (
+    r"(?:optional|mandatory|required|needed|(?:un)?necessary|(?:in)?(?:valid|correct|secure|visible)|(?:un)?(?:safe|known|set|changed|available|clear|important)"
+    r"|wrong|right|weak|strong|short|long|simple|easy|hard|empty|blank|missing|present|hidden|forgotten|lost|stolen|reset|expired|public|private|confidential|personal|random|temporary"
+    r"|fine|good|okay|better|best|worse|safer|easier|enough|different|same|unique|ready|gone|here|there|below|above|inside|outside|online|somewhere|elsewhere|what|that|this|yours|mine"
+    r"|sent|kept|shown|given|written|read|found|none|null|true|false|undefined|default|todo|string|text|bytes|bool|boolean|value|example|redacted"
+    r"|falsch|richtig|korrekt|(?:un)?(?:gültig|sicher|bekannt|nötig|verändert)|erforderlich|pflicht|abgelaufen|vergessen|geändert|geheim|schwach|stark|kurz|lang|leer|egal|keine?s?|folgt|oben|unten|dasselbe|gleich)(?![\w-])"
+)
+"""What is said about a password, in the place of one."""
+_NO_VARIABLE = r"(?!\w{0,20}(?:password|passwd|passphrase|pwd?|token|secretstr|credentials?|error)\b)"
+_WORD = rf"(?!{_REMARK}){_NO_VARIABLE}[^\W\d_]{{4,40}}+(?:-[^\W\d_]++)*+"
+_NO_PREDICATE = (
+    r"(?<![^e]ed)(?<!ing)(?<![ai]ble)(?<!less)(?<!ive)(?<!ous)(?<!ful)(?<!lly)(?<!lich)(?<! secret)"  # "It is hashed."
+)
+_WORD_END = r"(?=[*`]{0,2}(?: *(?:$|[\r\n|]|[.,;!](?!\S))| +(?:[(#/–-]|\w+:|(?:and|but|for|if|so|please|und|aber|für|falls|bitte)\b)))"
 _CURRENCY = r"(?:euros?|dollars?|pounds?|eur|usd|gbp|chf)"
 _NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
 _DIGITS = rf"(?<![\w€$£])(?-i:(?:[A-Z]{{1,5}}[ -]?)?\d(?:[ ./-]?(?:[A-Z]{{1,3}} ?)?\d){{2,30}}[A-Z]{{0,2}})(?![\w:]|[.,]\d){_NO_UNIT}"
@@ -51,13 +69,19 @@ _LABELLED = re.compile(
         (
             rf"{_PASSWORD}{_PURPOSE}{_IS}[\"“„'`]?(\d{{4,}}+[a-z]*+)(?![!-+@]){_NO_UNIT}",
             rf"(?:{_PASSWORD}|\bpass(?=:)){_PURPOSE}(?:{_IS}|\s{{1,3}})[\"“„'`]?({_MIXED_TOKEN})",
-            # Plain words count only where somebody gives away their own.
+            # Plain words count only after a sign, alone at the end of a clause, or where somebody gives away their own.
+            rf"(?<!self\.)(?<!this\.){_PASSWORD}{_PURPOSE}{_SIGN}[ \t*]*+(?:(?<=[:*])\r?\n)?(?!(?:(?<==)|(?<== ))\w+,[\r\n])({_WORD}){_WORD_END}",
+            rf"{_PASSWORD}{_PURPOSE}{_VERB}({_WORD}){_NO_PREDICATE}{_WORD_END}",
+            rf"{_PASSWORD}{_PURPOSE}(?:{_SIGN}[ \t*]*|{_VERB})[\"“„'`]{_NO_CODE}(?!{_REMARK}[\"“”'`]|[\s<%{{,)])([^\"“”'`\n]{{3,80}})[\"“”'`](?!\w)",
+            rf"passphrase{_PURPOSE}{_SIGN}[ \t*]*([^\W\d_]{{3,}}+(?: (?!and\b|the\b)[^\W\d_]{{3,}}+){{2,7}}){_WORD_END}",
             rf"{_OWN_PASSWORD}{_IS}([^\W\d]{{6,}}+)(?= *(?:$|[.,;!\r\n]| and\b| und\b))",
             rf"{_OWN_PASSWORD}(?:{_IS}[\"“„'`]([^\"“”'`\n]{{3,80}})[\"“”'`]| to ({_MIXED_TOKEN}))",
             rf"\"{_PASSWORD}\": ?\"([^\"\n]{{3,80}})\"",  # in JSON
-            rf"(?-i:PASS|PASSWORD|SECRET|TOKEN|_KEY)=[\"']?({_TOKEN})",
+            rf"(?-i:PASS|PASSWORD|SECRET|TOKEN|_KEY)=[\"']?{_NO_CODE}({_TOKEN})",
+            rf"(?:{_KEYS}|secret|(?:auth|bot|refresh)_?token){_SIGN} *[\"']{_NO_CODE}([^\s\"'<]{{8,200}})[\"']",  # in code
+            rf"authorization{_SIGN} *[\"']?(?:basic|bearer|token) ([\w+/=.~-]{{12,}})",
             rf"{_RECOVERY_PHRASE}{_PURPOSE}{_IS}([a-z]{{3,8}}(?:,? (?!and\b|the\b)[a-z]{{3,8}}\b){{11,23}})",
-            rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b{_PURPOSE}(?:{_IS}| )[\"'`]?((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{11,200}}(?<!\.))",
+            rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b{_PURPOSE}(?:{_IS}| )[\"'`]?{_NO_CODE}((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{11,200}}(?<!\.))",
             rf"(?:{_CODE}|{_DOCUMENT_NUMBER}|{_KEYS}|\b(?:passport|id card|lock ?box|key ?(?:box|safe|pad))){_PURPOSE}(?:{_IS}|[ ,|#-]{{1,3}})[\"'`*]*({_DIGITS})",
             rf"{_LOCK}{_NO_PRICE}[^.,;!?\n\d€$£]{{0,40}}({_LONG_NUMBER})(?! ?{_CURRENCY}\b)",
             rf"\b(?:type|enter|use|punch in|key in) ({_LONG_NUMBER})(?= (?:for|at|on) (?:\w+ ){{0,2}}?{_LOCKED_THING}\b)",
@@ -69,7 +93,7 @@ _LABELLED = re.compile(
 )
 _LABEL_KEYWORD = re.compile(
     r"pass|kennwort|pw|contraseña|senha|wachtwoord|hasło|lösenord|пароль|密|パスワード|비밀번호"
-    r"|key|token|secret|bearer|schlüssel|phrase|words|wörter|seed"
+    r"|key|token|secret|bearer|authorization|schlüssel|phrase|words|wörter|seed"
     r"|code|pin(?!g)|tans?(?![a-z])|otp|cvv|cvc|geheim|prüfziffer|ombination|lock|acc\b|alarm|zugang|tresor"
     r"|number|nummer|no\b|nr|#|id\b|ref\b|reference|ssn|nino|iban"
     r"|type \d|enter \d|use \d|punch in|opens|disarm|entsperr"
@@ -77,18 +101,19 @@ _LABEL_KEYWORD = re.compile(
 """Every match of `_LABELLED` has one of these in lower case. Most texts have none, and are spared that slow pattern."""
 _DOTTED_I = re.compile("[İı]")  # `re.IGNORECASE` takes these for "i", and `casefold` does not.
 _KEY_FORMATS = (
-    r"\b(?:sk|pk|rk)[-_][\w-]{16,}|\b(?:gh[pousr]|github_pat|hf)_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
+    r"\b(?:sk|pk|rk)(?!_[a-z_]+\b)[-_][\w-]{16,}|\b(?:gh[pousr]|github_pat|hf|npm|whsec)_(?![a-z_]+\b)\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
     r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|(?<![\w-])eyJ[\w-]{10,}(?:\.[\w-]{10,}){1,2}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
+    r"|\bSG\.[\w-]{16,}\.[\w-]{16,}|(?<!\d)\d{8,12}:AA[\w-]{30,}|(?<=hooks\.slack\.com/services/)[\w/]{20,}"
 )
 _FORMATTED = re.compile(
-    r"://[^\s/:@]{0,200}:([^\s/@]{1,200})@"
-    r"|PRIVATE KEY-----([^-]{1,10000})"
+    r"://[^\s/:@]{0,200}:(?!\$?\{)([^\s/@]{1,200})@"
+    r"|BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----(?=(?s:.){0,150}?[A-Za-z\d+/]{15})((?:(?!-----END)(?s:.)){1,10000})"
     rf"|({_KEY_FORMATS})"
     r"|(?<![\w/.=?&#%@+-])((?=\w{24})(?=\w*[a-z])(?=\w*[A-Z])(?=(?:[A-Za-z]*+\d++){3})[A-Za-z\d]{24,}+)(?![\w/@])",
     re.ASCII,
 )
 _HINT = re.compile(
-    rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_PASSWORD}|{_RECOVERY_PHRASE}|pass[:=]|key|token|secret|bearer|schlüssel",
+    rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_PASSWORD}|{_RECOVERY_PHRASE}|pass[:=]|key|token|secret|bearer|authorization|schlüssel",
     re.IGNORECASE,
 )
 _BEFORE = 120  # characters searched before a hint
@@ -97,10 +122,15 @@ _AFTER = 160  # and after it
 _SECRET_COLUMN = re.compile(rf"[ *\"]*(?:\w+[ _])?(?:{_PASSWORD}|pin|cv[vc])[ *\"\r]*", re.IGNORECASE)
 _CELL_BORDER = re.compile(r"[|\t]|[,;](?! )")
 _PASSWORD_LIST = re.compile(
-    rf"^[#* ]*+(?:[\w-]++ )?{_PASSWORD}[*: \r]*\n\s*+((?:[^#\r\n].*\n?)+)", re.IGNORECASE | re.MULTILINE
+    rf"^(?! {{4}})[#* ]*+(?!import )(?:[\w-]++ )?{_PASSWORD}[*: \r]*\n\s*+((?:[^#\r\n].*\n?)+)",
+    re.IGNORECASE | re.MULTILINE,
 )
 """A title such as "Passwords", and the paragraph below it."""
 _LISTED_SECRET = re.compile(_MIXED_TOKEN, re.IGNORECASE)
+
+_URL_SECRET = re.compile(r"(?<=[^/:])/[^?#]{4,}|(?<==)[^&#]{6,}|(?<=:)[^/@]+(?=@)")
+"""In an address that is a secret as a whole: its path, the values of its query, and its password."""
+_MIN_SECRET_CHARS = 4  # A shorter one would be found in any word.
 
 _CARD = re.compile(r"(?<![\d.,/-])(?<!\d )(?:\d[ -]?){12,18}\d(?![ -]?\d)")
 _CARD_ISSUER = re.compile(r"4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3[068]\d{12}|6\d{15,18}")
@@ -123,6 +153,31 @@ def mask_secrets(text: str, before: str = "", after: str = "") -> str:
             kept.append(text[position : max(start, 0)])
         position = end
     return SECRET_MARK.join([*kept, text[position:]])
+
+
+def mask_known_secrets(text: str, secrets: Iterable[object]) -> str:
+    """Mask these secrets in an error's text, also where they are URL-encoded, and then any other credential.
+
+    A secret may be a list of several, or an address, of which an error may quote a part.
+    """
+    parts = {str(part).strip() for secret in secrets if secret for part in _split_secret(secret)}
+    for part in sorted(parts | set(map(unquote, parts)), key=len, reverse=True):
+        if len(part) >= _MIN_SECRET_CHARS:
+            text = re.sub("".join(map(_match_encoded, part)), SECRET_MARK, text, flags=re.IGNORECASE)
+    return mask_secrets(text)
+
+
+def _split_secret(secret: object) -> list[object]:
+    """Return the items of a list, or a secret and, if it is an address, those of its parts that can grant access."""
+    if isinstance(secret, list):
+        return secret
+    address = str(secret) if "://" in str(secret) else ""
+    return [secret, *_URL_SECRET.findall(address), *re.findall(r"[\w%-]{12,}", address)]
+
+
+def _match_encoded(char: str) -> str:
+    """Return a pattern for a character as itself or URL-encoded. Libraries differ in which ones they encode."""
+    return f"(?>{quote(char, safe='', errors='replace')}|{re.escape(char.replace(' ', '+'))}|{re.escape(char)})"
 
 
 def has_credentials(text: str) -> bool:

@@ -1,6 +1,5 @@
 """Terminal output of a demo run. People's words are printed as plain text, and nothing with control codes."""
 
-import re
 from itertools import cycle
 
 from rich.console import Console
@@ -9,15 +8,12 @@ from rich.table import Column, Table
 from rich.text import Text
 
 from parley.client.models import DecisionRecord, PlanOut
+from parley.text.controls import strip_control_characters
+from parley.text.markdown import disarm_markdown
 from scenarios.demo.story import Story
 
 _SPEAKER_WIDTH = 14
 _COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red")
-
-
-def strip_control_characters(text: str) -> str:
-    """Remove control characters except tab and newline, so that user content cannot move the cursor."""
-    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
 
 
 class Narrator:
@@ -47,7 +43,7 @@ class Narrator:
         self.print_heading("The record")
         self.print_line(record.headline, "bold")
         if record.text:
-            self._console.print(Markdown(strip_control_characters(record.text), hyperlinks=False))
+            self._console.print(Markdown(disarm_markdown(record.text), hyperlinks=False))
         self.print_line(record.count)
         for section in record.sections:
             if section.name == "positions":

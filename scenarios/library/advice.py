@@ -5,6 +5,7 @@ from typing import override
 from actors.advising.choices import record_choice
 from actors.advising.text import describe_advice, summarise_advice
 from parley.rooms.recommendations import RecommendationRecord
+from parley.text.controls import strip_control_characters
 from scenarios.library.in_memory.twin import InMemoryTwin
 from scenarios.library.problems import explain_bad_input
 from scenarios.library.runtime import run_blocking
@@ -42,4 +43,6 @@ class Recommendation:
 
     @override
     def __repr__(self) -> str:
-        return "\n".join([summarise_advice(self.record), *map(describe_advice, self.record.advice)])
+        return strip_control_characters(
+            "\n".join([summarise_advice(self.record), *map(describe_advice, self.record.advice)])
+        )

@@ -31,6 +31,7 @@ from parley.profile.lines import add_date, sort_by_date
 from parley.records import Value
 from parley.rooms.debate import Source
 from parley.schedule import load_zone
+from parley.text.credentials import mask_secrets
 from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.prompts import TURN_PROMPT
 from scenarios.library.runtime import start_work
@@ -172,8 +173,10 @@ class TwinAgent(BaseChatAgent):
 
 
 def _read_message(message: BaseChatMessage) -> _Line:
-    """Return a message of any type as text. A placeholder stands for an image."""
-    return _Line(speaker=message.source, text=message.to_model_text(), by_twin=_BY_TWIN in message.metadata)
+    """Return a message of any type as text. Placeholders stand for images and credentials."""
+    return _Line(
+        speaker=message.source, text=mask_secrets(message.to_model_text()), by_twin=_BY_TWIN in message.metadata
+    )
 
 
 def _list_unanswered(conversation: Sequence[_Line]) -> list[_Line]:

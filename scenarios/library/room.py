@@ -20,6 +20,7 @@ from negotiation.room_state.state import RoomHistory
 from negotiation.summary import list_silent
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
+from parley.llm.masking import mask_request
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess, RecordSection
@@ -28,6 +29,8 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, ProposalSubmitted, Reopened
 from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
+from parley.text.controls import strip_control_characters
+from parley.text.credentials import mask_secrets
 from scenarios.library.host import AskPerson, InMemoryRoomHost
 from scenarios.library.in_memory.twin import PROJECT
 from scenarios.library.problems import explain_bad_input, list_options
@@ -118,7 +121,9 @@ def decide(
     with explain_bad_input():
         request = build_request(question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed)
         host = _build_host(twins)
-        view = run_blocking(host.open(replace(request, guessing=guessing, wait_for_people=ask is not None), context))
+        view = run_blocking(
+            host.open(replace(request, guessing=guessing, wait_for_people=ask is not None), mask_secrets(context))
+        )
         if ask:
             view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
         return build_decision(host, view)
@@ -159,6 +164,7 @@ class Room:
                 question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed
             )
             request = replace(request, guessing=guessing)
+            context = mask_secrets(context)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
@@ -167,7 +173,9 @@ class Room:
             if plan is None:
                 run_blocking(self._host.open(replace(request, expected=len(twins)), context))
             else:
-                run_blocking(self._host.open(request, context, ProposalSubmitted(title=question, text=plan)))
+                run_blocking(
+                    self._host.open(request, context, mask_request(ProposalSubmitted(title=question, text=plan)))
+                )
 
     @property
     def decision(self) -> Decision:
@@ -292,7 +300,7 @@ class Room:
     def revise(self, text: str, *, title: str | None = None) -> None:
         """Replace your proposal's text, and have the twins check it again."""
         planner_proposal = self._require_planner_proposal()
-        self._submit(ProposalSubmitted(title=title or planner_proposal.title, text=text))
+        self._submit(mask_request(ProposalSubmitted(title=title or planner_proposal.title, text=text)))
 
     def put_to_people(self) -> None:
         """Let people agree or object to your proposal. The room then closes once everybody is for it."""
@@ -382,7 +390,7 @@ def build_request(
     if mode == "debate" and not twins[0].settings.has_model:
         raise ValueError(f"Without an LLM, a room is a poll. {NO_LLM}")
     choices = list_options(options)
-    return RoomRequest(
+    request = RoomRequest(
         project=PROJECT.id,
         question=question,
         participants=[twin.core.person.uid for twin in twins],
@@ -392,6 +400,7 @@ def build_request(
         rule=rule,
         seed=seed,
     )
+    return mask_request(request)
 
 
 def _check_twins(twins: Sequence[Twin]) -> None:
@@ -416,7 +425,7 @@ def build_decision(host: InMemoryRoomHost, view: RoomView) -> Decision:
         winner=state.winner,
         proposal=proposal,
         card=state.debate.card if state.debate else None,
-        debate="\n".join(message.describe() for message in state.conversation),
+        debate=strip_control_characters("\n".join(message.describe() for message in state.conversation)),
         record=format_markdown(record),
         verdicts=_collect_verdicts(history),
         settled=tuple(map(history.get_config().question.get_name, list_settled(Debate(history)))),

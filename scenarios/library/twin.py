@@ -32,6 +32,7 @@ from parley.rooms.debate import DisclosureChange
 from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
 from parley.settings.model_choice import NO_LLM
+from parley.text.controls import strip_control_characters
 from scenarios.library.advice import Recommendation
 from scenarios.library.in_memory.erasure import drop_erased, erase_for_saving
 from scenarios.library.in_memory.importing import GivenFile, ImportReport
@@ -83,7 +84,7 @@ class Answer:
 
     @override
     def __repr__(self) -> str:
-        return append_receipts(self.text, (receipt.text for receipt in self.receipts))
+        return strip_control_characters(append_receipts(self.text, (receipt.text for receipt in self.receipts)))
 
 
 class Twin:
@@ -340,7 +341,7 @@ class Twin:
         lines += [indent(question, "  ") for question in self._ask_about_replacements()]
         if not lines:
             return f"{self.name}'s twin has no entries."
-        return "\n".join([f"{self.name}'s twin", *lines])
+        return strip_control_characters("\n".join([f"{self.name}'s twin", *lines]))
 
     def _describe_waiting(self) -> list[str]:
         """Return indented lines with the links that wait for agreement."""

@@ -11,7 +11,7 @@ from zipfile import ZipFile
 
 import numpy as np
 import pyarrow as pa
-from pyarrow import csv, parquet
+from pyarrow import compute, csv, parquet
 from pydantic import JsonValue
 
 from scenarios.reporting import Figures, Progress
@@ -22,6 +22,8 @@ from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, StudyTables
 
 type _Arm = StudyArm[Any]
 type _Study = BaseStudy[Any]
+
+_FORMULA = r"(?s)^\s*(?:[=@]|[+-].*[^\d.]).*"  # "-1.5" is none, also in a column of texts.
 
 
 class SavedBatch(NamedTuple):
@@ -122,7 +124,7 @@ def write_results(
                 writers[name].write_table(table)
 
     rooms = parquet.read_table(folder / "rooms.parquet")
-    csv.write_csv(rooms, folder / "rooms.csv")
+    csv.write_csv(pa.table([*map(_disarm_formulas, rooms.columns)], rooms.column_names), folder / "rooms.csv")
     arms = [*{batch.arm.label: batch.arm for batch in batches}.values()]
     analysis = _analyse(study, arms, rooms)
     analysis.warnings.extend(warnings)
@@ -134,6 +136,13 @@ def write_results(
     for warning in analysis.warnings:
         print(f"WARNING: {warning}", file=sys.stderr)
     return StudyResults(folder, analysis.summary, analysis.warnings)
+
+
+def _disarm_formulas(column: pa.ChunkedArray) -> pa.ChunkedArray:
+    """Put an apostrophe before each text that a spreadsheet would run as a formula. Numbers stay as they are."""
+    if column.type != TEXT:
+        return column
+    return compute.replace_substring_regex(column, _FORMULA, r"'\0")
 
 
 def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:

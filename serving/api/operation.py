@@ -5,7 +5,11 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Concatenate
 
+from pydantic import ValidationError
+
 from parley.llm.cause import bind_cause
+from parley.llm.masking import mask_request
+from serving.api.schema import convert_validation_error
 from serving.auth.access import Access, AccessRule
 from serving.auth.payers import build_request_cause
 from serving.auth.rate_limits import RateName
@@ -29,12 +33,13 @@ class Operation[**P, R]:
         self.route: route | None = None
 
     async def __call__(self, services: Services, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Authorise the call, run it, and charge its LLM cost to the caller.
+        """Authorise the call, mask the credentials in a program's `body`, run it, and charge the caller its LLM cost.
 
         The rule sees the same arguments as the function, including defaults.
 
         Raises:
-            RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429).
+            RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429), or
+                the masked body is invalid (422).
         """
         call = self.signature.bind(services, access, *args, **kwargs)
         call.apply_defaults()
@@ -42,8 +47,17 @@ class Operation[**P, R]:
             await access.require(self.rule, **call.arguments)
         if self.limit:
             await access.spend(self.limit)
-        with bind_cause(build_request_cause(access.caller, call.arguments.get("uid"))):
-            return await self._function(services, access, *args, **kwargs)
+
+        uid = call.arguments.get("uid")
+        body = call.arguments.get("body")
+        if body and not access.caller.is_typing(names_person=bool(uid or getattr(body, "person", None))):
+            try:
+                call.arguments["body"] = mask_request(body)
+            except ValidationError as error:
+                raise convert_validation_error(error, "Leave out the credentials. Each becomes [secret].") from None
+
+        with bind_cause(build_request_cause(access.caller, uid)):
+            return await self._function(*call.args, **call.kwargs)
 
 
 @dataclass(frozen=True)

@@ -97,6 +97,13 @@ class Caller:
         """Whether the token has expired, by the system clock."""
         return self.expires < time.time()
 
+    def is_typing(self, *, names_person: bool) -> bool:
+        """Return whether a request has a person's own words, and not those of a program, a planner or their agent.
+
+        Without sign-in, a program has no token. Only a request that `names_person` is then taken for theirs.
+        """
+        return names_person if self.owner else bool(self.person) and not (self.agent or self.claimed_plans)
+
 
 OWNER = Caller("owner", operator=True, owner=True)
 ANONYMOUS = Caller("")

@@ -12,6 +12,7 @@ import typer
 
 from parley.system.processes import reduce_garbage_collection
 from serving.cli import debates, experiments, imports, messages, neo4j, plan, samples, server, twins, votes
+from serving.cli.console import show_aside
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",
@@ -44,7 +45,7 @@ def run_program(program: typer.Typer, name: str, arguments: Sequence[str] | None
     except Exception as error:
         if (message := _describe_error(error)) is None:
             raise
-        print(f"Error: {message}", file=sys.stderr)
+        show_aside(f"Error: {message}")
         sys.exit(2)
 
 

@@ -1,7 +1,6 @@
 """Options, output and the server connection that the commands share."""
 
 import sys
-import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, Annotated
 
@@ -10,6 +9,8 @@ from rich.status import Status
 from rich.table import Table
 from rich.text import Text
 from typer import Option, confirm
+
+from parley.text.controls import CONTROL, strip_control_characters
 
 if TYPE_CHECKING:
     from parley.client import Client
@@ -33,19 +34,20 @@ def report(as_json: bool, result: object, *lines: str | Table) -> None:
     if as_json:
         from pydantic_core import to_json
 
-        print(to_json(result, indent=2, inf_nan_mode="null").decode())
+        encoded = to_json(result, indent=2, inf_nan_mode="null").decode()
+        print(CONTROL.sub(lambda control: f"\\u{ord(control[0]):04x}", encoded))  # JSON itself escapes only some.
         return
 
     for line in lines:
         if isinstance(line, str):
-            print(_remove_control_characters(line), flush=True)
+            print(strip_control_characters(line), flush=True)
         else:
             Console().print(line)
 
 
 def show_aside(text: str) -> None:
     """Print to stderr what is not the command's result."""
-    print(_remove_control_characters(text), file=sys.stderr, flush=True)
+    print(strip_control_characters(text), file=sys.stderr, flush=True)
 
 
 def show_and_confirm(lines: Iterable[str], question: str) -> None:
@@ -62,22 +64,17 @@ def show_spinner(text: str) -> Status:
 
 def build_text(text: str) -> Text:
     """Wrap text for Rich, so that it is never read as markup or escape sequences."""
-    return Text(_remove_control_characters(text))
+    return Text(strip_control_characters(text))
 
 
 def build_table(columns: Sequence[str], rows: Iterable[Iterable[object]]) -> Table:
     """Build a table whose cells are plain text, never markup. An ID stays on one line, so that it can be copied."""
     table = Table()
     for column in columns:
-        table.add_column(column, overflow="fold", no_wrap=column == "ID")
+        table.add_column(build_text(column), overflow="fold", no_wrap=column == "ID")
     for row in rows:
         table.add_row(*(build_text(str(cell)) for cell in row))
     return table
-
-
-def _remove_control_characters(text: str) -> str:
-    """Remove control characters other than newlines and tabs, so that nobody's text can steer the terminal."""
-    return "".join(char for char in text if char in "\n\t" or unicodedata.category(char) != "Cc")
 
 
 def read_settings(**overrides: object) -> Settings:

@@ -18,6 +18,7 @@ from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
 from parley.rooms.outcomes import Question
+from parley.text.controls import strip_control_characters
 from serving.cli.console import build_table, describe_costs, report, show_aside
 from serving.cli.estimates import ask_for_period, describe_estimates
 
@@ -230,7 +231,7 @@ class FileImport:
         for note in notes:
             if note not in self._reported_delays:
                 self._reported_delays.add(note)
-                console.out(note, highlight=False)
+                console.out(strip_control_characters(note), highlight=False)
 
     def _record(self, status: models.UploadStatus) -> None:
         """Add an upload's files, review, cost and estimate to this run's results."""

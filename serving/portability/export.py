@@ -32,6 +32,7 @@ from parley.people import Person
 from parley.profile.categories import CATEGORY_TITLES
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import describe_entry
+from parley.text.markdown import disarm_markdown, escape_markdown
 from serving.composition import Adapters
 from serving.erasure.redaction import HiddenWords
 from serving.stores.room_index import read_rooms
@@ -239,7 +240,7 @@ def _render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent
         "chats.md": _render_chats(select(events, MessageSent, MessageAnswered)),
         "decisions.md": _render_decisions(profile, select(events, ResultRemembered)),
     }
-    return {name: "\n".join(lines) + "\n" for name, lines in rendered.items()}
+    return {name: disarm_markdown("\n".join(lines)) + "\n" for name, lines in rendered.items()}
 
 
 def _render_overview(manifest: Manifest) -> Iterator[str]:
@@ -268,9 +269,9 @@ def _render_profile(profile: Profile) -> Iterator[str]:
     if profile.value_summary:
         yield "\n## About you\n"
     for value in profile.value_summary:
-        yield f"- {value.text}"
+        yield f"- {escape_markdown(value.text)}"
         if value.origin == "llm":
-            yield from (f'    - "{evidence.quote}"' for evidence in value.evidence)
+            yield from (f'    - "{escape_markdown(evidence.quote)}"' for evidence in value.evidence)
 
     for category, title in CATEGORY_TITLES.items():
         entries = [entry for entry in profile.entries if entry.category == category]
@@ -283,19 +284,19 @@ def _render_profile(profile: Profile) -> Iterator[str]:
         yield "\n## Busy\n"
     for appointment in profile.busy:
         busy = appointment.busy
-        yield f"- {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M %Z}: {busy.title}"
+        yield f"- {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M %Z}: {escape_markdown(busy.title)}"
 
 
 def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
     """Return an entry as a Markdown list item, with its quote, source, date, status and audience."""
     source = entry.source_file or ("form" if entry.origin == "form" else "chat")
     day = f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated"
-    details = [source, day, entry.status, f"audience: {entry.audience}"]
+    details = [escape_markdown(source), day, entry.status, f"audience: {entry.audience}"]
     if entry.superseded_at:
         details.append("superseded")
 
-    quote = " ".join(entry.quote.split())
-    return f'- **{describe_entry(entry, profile)}**: "{quote}" ({", ".join(details)})'
+    quote = escape_markdown(entry.quote)
+    return f'- **{escape_markdown(describe_entry(entry, profile))}**: "{quote}" ({", ".join(details)})'
 
 
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
@@ -308,8 +309,11 @@ def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
     for (twin, _), session in sessions.items():
         yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
         for turn in session:
-            sender = turn.event.sender if isinstance(turn.event, MessageSent) else twin
-            yield f"\n**{sender}:** {turn.event.content}"
+            if isinstance(turn.event, MessageSent):
+                typed = "\n".join(map(escape_markdown, turn.event.content.splitlines()))
+                yield f"\n**{turn.event.sender}:** {typed}"
+            else:
+                yield f"\n**{twin}:** {turn.event.content}"
 
 
 def _render_decisions(profile: Profile, results: Iterable[StoredEvent[ResultRemembered]]) -> Iterator[str]:
@@ -317,4 +321,4 @@ def _render_decisions(profile: Profile, results: Iterable[StoredEvent[ResultReme
     yield "# Decisions\n"
     decisions = [(result.occurred_at, result.event.text) for result in results]
     decisions += [(choice.at, choice.description) for choice in profile.decisions.values()]
-    yield from (f"- {at:%Y-%m-%d}: {text}" for at, text in sorted(decisions))
+    yield from (f"- {at:%Y-%m-%d}: {escape_markdown(text)}" for at, text in sorted(decisions))

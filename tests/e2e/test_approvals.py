@@ -300,3 +300,14 @@ def test_a_stopped_request_is_open_only_for_its_planner(server: RunningServer, c
         for listed in sam.list_rooms(project=club.id), sam.list_rooms(person=club.sam):
             assert {room.room_id for room in listed} == {waiting, own}
     assert stopped in {room.room_id for room in club.planner.list_rooms(project=club.id)}
+
+
+def test_a_key_in_a_diff_reaches_neither_the_provider_nor_the_members(
+    client: ApiClient, llm: ScriptedEndpoint, club: Club
+) -> None:
+    key = "sk-proj-" + "Zq8x3Lm9Tt2Vb7Nc4Hd6Rf1Kp5Wy0Ja8Ue3Gs7Oi2Xn4"
+    room = ask(club, LARGE, f"+SENDER = choir_office\n+MAIL_API_KEY = {key}\n")
+    proposal = client.api.get_room(room, person=club.sam).proposal
+    assert proposal
+    assert proposal.diff == "+SENDER = choir_office\n+MAIL_API_KEY = [secret]\n"
+    assert (llm.has_seen(key), llm.has_seen("choir_office")) == (False, True)

@@ -62,7 +62,24 @@ def test_label_and_value_may_span_lines_or_cells(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "piece", ["1 ", "1234567890", "pin ", "pin is ", "a-", "x", "A", "AA11 ", "Aa1", "a://b:", "seed phrase is a "]
+    "piece",
+    [
+        "1 ",
+        "1234567890",
+        "pin ",
+        "pin is ",
+        "a-",
+        "x",
+        "A",
+        "AA11 ",
+        "Aa1",
+        "a://b:",
+        "seed phrase is a ",
+        "password: ",
+        "pwd for a ",
+        "password is a-",
+        "BEGIN PRIVATE KEY-----",
+    ],
 )
 def test_no_catastrophic_backtracking(piece: str) -> None:
     text = (piece * 20_000)[:20_000]

@@ -102,3 +102,9 @@ def test_generated_twins_vote_by_their_preferences(tmp_path: Path) -> None:
         == 0
     )
     assert set(read_column(tmp_path, "winner")) == {"Satay with peanuts", "Pizza"}
+
+
+def test_no_text_in_the_table_is_a_formula(tmp_path: Path) -> None:
+    names = ["=1+1", "+A1", "-2+A1", "@SUM(A1)", " =A1", "-1.5", "a=b"]
+    assert simulate(tmp_path, what_if={name: {"absent": 1} for name in names}) == 0
+    assert read_column(tmp_path, "variant")[1:] == ["'=1+1", "'+A1", "'-2+A1", "'@SUM(A1)", "' =A1", "-1.5", "a=b"]

@@ -16,8 +16,8 @@ from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
 from parley.client.calls import ServerEvent
 from parley.settings import REPOSITORY
+from parley.text.controls import strip_control_characters
 from scenarios.demo import command, runner
-from scenarios.demo.narrator import strip_control_characters
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import (
     Story,

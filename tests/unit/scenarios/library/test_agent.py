@@ -179,3 +179,8 @@ async def test_a_long_chat_keeps_its_task_and_its_end(llm: ScriptedLlm) -> None:
     assert heard[0] == "Plan a day out."
     assert heard[-1] == "Chess?"
     assert len("".join(heard)) < 40_000
+
+
+async def test_a_key_in_another_agents_message_is_masked(llm: ScriptedLlm) -> None:
+    await Twin("Ana", DIARY).as_agent().run(task="Chess? Book with sk-proj-" + "Zq8x3Lm9Tt2Vb7Nc4Hd6Rf1K")
+    assert list_heard(llm) == ["Chess? Book with [secret]"]

@@ -136,3 +136,17 @@ def test_a_twin_has_time_to_wait_for_the_llm(llm: ScriptedLlm, monkeypatch: pyte
     decision = decide(QUESTION, [Twin("Ana", "I love pizza.")])
 
     assert decision.verdicts["Ana"].rating == 5
+
+
+def test_a_key_in_a_plan_reaches_neither_the_llm_nor_the_record(llm: ScriptedLlm, twins: list[Twin]):
+    key = "sk-proj-" + "Zq8x3Lm9Tt2Vb7Nc4Hd6Rf1K"
+    room = Room(f"Mail with {key}", twins, context=f"We have {key}.", plan=f"- Use {key}")
+    room.revise(f"- Still use {key}")
+    assert "Still use \\[secret]" in room.decision.record
+    assert (key in repr(room), [call for call in llm.calls if key in call.prompt]) == (False, [])
+
+
+def test_a_room_prints_no_control_characters(twins: list[Twin]):
+    room = Room(QUESTION, twins)
+    room.comment(twins[0], "I can\x9b\u202e drive.")
+    assert "I can drive." in repr(room)
