@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Generator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import cache, partial
+from functools import cache
 from pkgutil import resolve_name
 from typing import Any
 
@@ -149,16 +149,21 @@ class Connectors:
         They are stored, logged and shown, and an SDK's messages often quote a URL or a token. An undocumented error,
         such as a timeout, becomes a retryable one that names only its type.
         """
-        secrets = [values.get(name) for name in self.kinds[kind].secrets] if kind in self.kinds else []
-        secrets += [value.get_secret_value() for value in self.settings.connectors.get(kind, {}).values()]
-        mask = partial(mask_known_secrets, secrets=secrets)
+        hidden = [values.get(name) or "" for name in self.kinds[kind].secrets] if kind in self.kinds else []
+        hidden += [value.get_secret_value() for value in self.settings.connectors.get(kind, {}).values()]
+        secrets = [str(item).strip() for value in hidden for item in (value if isinstance(value, list) else [value])]
         try:
             yield
         except RejectedInputError as error:
-            raise RejectedInputError(error.code, mask(str(error)), mask(error.what_to_do)) from None
+            raise RejectedInputError(
+                error.code, mask_known_secrets(str(error), secrets), mask_known_secrets(error.what_to_do, secrets)
+            ) from None
         except IngestionError as error:
-            wait = error.context.get("retry_after_s")
-            raise IngestionError(mask(str(error)), retryable=error.retryable, retry_after_s=wait) from None
+            raise IngestionError(
+                mask_known_secrets(str(error), secrets),
+                retryable=error.retryable,
+                retry_after_s=error.context.get("retry_after_s"),
+            ) from None
         except (Exception, SystemExit) as error:  # noqa: BLE001
             raise retryable_error(f"The source could not be read ({type(error).__name__})") from None
 
@@ -174,8 +179,7 @@ class Connectors:
 
     def _read_settings(self, kind: str) -> ConnectorSettings:
         """Validate the operator's settings for a kind. Raises `ValidationError`."""
-        given = self.settings.connectors.get(kind, {})
-        texts = {name: value.get_secret_value() for name, value in given.items()}
+        texts = {name: value.get_secret_value() for name, value in self.settings.connectors.get(kind, {}).items()}
         return self.kinds[kind].settings.model_validate(texts)
 
 

@@ -43,7 +43,7 @@ def mask_fields(value: object, name: str = "") -> object:
     """Mask the credentials in the prose fields of plain data, at any depth. `name` is the field that holds `value`."""
     if isinstance(value, dict):
         return {key: mask_fields(field, key) for key, field in value.items()}
-    if isinstance(value, list | tuple):
+    if isinstance(value, (list, tuple)):
         return type(value)(mask_fields(item, name) for item in value)
     return mask_secrets(value) if isinstance(value, str) and name in _PROSE_FIELDS else value
 
@@ -80,15 +80,7 @@ def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
 
 def _mask_content(content: str) -> str:
     """Mask each text of a message on its own, so that its JSON and tags stay whole, and no label reaches the next."""
-    parts = _STRUCTURE.split(content)
-    return "".join(map(_mask_part, parts))
-
-
-def _mask_part(part: str) -> str:
-    """Mask a line of JSON, a tag, or the text between them."""
-    if part.isspace():
-        return part
-    return mask_json(part) if _is_json(part) else mask_text(part)
+    return "".join(mask_json(part) if _is_json(part) else mask_text(part) for part in _STRUCTURE.split(content))
 
 
 def mask_json(encoded: str) -> str:

@@ -8,7 +8,9 @@ Only its owner may ever be shown a credential.
 
 import re
 from collections.abc import Iterable, Iterator
-from urllib.parse import quote, unquote
+from urllib.parse import unquote
+
+from parley.text.controls import strip_control_characters
 
 SECRET_MARK = "[secret]"
 
@@ -48,14 +50,11 @@ _REMARK = (
     r"|wrong|right|weak|strong|short|long|simple|easy|hard|empty|blank|missing|present|hidden|forgotten|lost|stolen|reset|expired|public|private|confidential|personal|random|temporary"
     r"|fine|good|okay|better|best|worse|safer|easier|enough|different|same|unique|ready|gone|here|there|below|above|inside|outside|online|somewhere|elsewhere|what|that|this|yours|mine"
     r"|sent|kept|shown|given|written|read|found|none|null|true|false|undefined|default|todo|string|text|bytes|bool|boolean|value|example|redacted"
-    r"|falsch|richtig|korrekt|(?:un)?(?:gültig|sicher|bekannt|nötig|verändert)|erforderlich|pflicht|abgelaufen|vergessen|geändert|geheim|schwach|stark|kurz|lang|leer|egal|keine?s?|folgt|oben|unten|dasselbe|gleich)(?![\w-])"
+    r"|falsch|richtig|korrekt|(?:un)?(?:gültig|sicher|bekannt|nötig|verändert)|erforderlich|pflicht|abgelaufen|vergessen|geändert|geheim|schwach|stark|kurz|lang|leer|egal|keine?s?|folgt|oben|unten|dasselbe|gleich"
+    r"|\w{0,20}(?:password|passwd|passphrase|pwd?|token|secretstr|credentials?|error))(?![\w-])"
 )
-"""What is said about a password, in the place of one."""
-_NO_VARIABLE = r"(?!\w{0,20}(?:password|passwd|passphrase|pwd?|token|secretstr|credentials?|error)\b)"
-_WORD = rf"(?!{_REMARK}){_NO_VARIABLE}[^\W\d_]{{4,40}}+(?:-[^\W\d_]++)*+"
-_NO_PREDICATE = (
-    r"(?<![^e]ed)(?<!ing)(?<![ai]ble)(?<!less)(?<!ive)(?<!ous)(?<!ful)(?<!lly)(?<!lich)(?<! secret)"  # "It is hashed."
-)
+"""What stands in the place of a password: a remark about it, or a name in code."""
+_WORD = rf"(?!{_REMARK})[^\W\d_]{{4,40}}+(?:-[^\W\d_]++)*+"
 _WORD_END = r"(?=[*`]{0,2}(?: *(?:$|[\r\n|]|[.,;!](?!\S))| +(?:[(#/–-]|\w+:|(?:and|but|for|if|so|please|und|aber|für|falls|bitte)\b)))"
 _CURRENCY = r"(?:euros?|dollars?|pounds?|eur|usd|gbp|chf)"
 _NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
@@ -71,7 +70,7 @@ _LABELLED = re.compile(
             rf"(?:{_PASSWORD}|\bpass(?=:)){_PURPOSE}(?:{_IS}|\s{{1,3}})[\"“„'`]?({_MIXED_TOKEN})",
             # Plain words count only after a sign, alone at the end of a clause, or where somebody gives away their own.
             rf"(?<!self\.)(?<!this\.){_PASSWORD}{_PURPOSE}{_SIGN}[ \t*]*+(?:(?<=[:*])\r?\n)?(?!(?:(?<==)|(?<== ))\w+,[\r\n])({_WORD}){_WORD_END}",
-            rf"{_PASSWORD}{_PURPOSE}{_VERB}({_WORD}){_NO_PREDICATE}{_WORD_END}",
+            rf"{_PASSWORD}{_PURPOSE}{_VERB}({_WORD})(?<![^e]ed)(?<!ing)(?<![ai]ble)(?<!less)(?<!ive)(?<!ous)(?<!ful)(?<!lly)(?<!lich)(?<! secret){_WORD_END}",  # but not "is hashed"
             rf"{_PASSWORD}{_PURPOSE}(?:{_SIGN}[ \t*]*|{_VERB})[\"“„'`]{_NO_CODE}(?!{_REMARK}[\"“”'`]|[\s<%{{,)])([^\"“”'`\n]{{3,80}})[\"“”'`](?!\w)",
             rf"passphrase{_PURPOSE}{_SIGN}[ \t*]*([^\W\d_]{{3,}}+(?: (?!and\b|the\b)[^\W\d_]{{3,}}+){{2,7}}){_WORD_END}",
             rf"{_OWN_PASSWORD}{_IS}([^\W\d]{{6,}}+)(?= *(?:$|[.,;!\r\n]| and\b| und\b))",
@@ -128,9 +127,10 @@ _PASSWORD_LIST = re.compile(
 """A title such as "Passwords", and the paragraph below it."""
 _LISTED_SECRET = re.compile(_MIXED_TOKEN, re.IGNORECASE)
 
-_URL_SECRET = re.compile(r"(?<=[^/:])/[^?#]{4,}|(?<==)[^&#]{6,}|(?<=:)[^/@]+(?=@)")
-"""In an address that is a secret as a whole: its path, the values of its query, and its password."""
-_MIN_SECRET_CHARS = 4  # A shorter one would be found in any word.
+_ADDRESS_PART = re.compile(
+    r"(?<=[/=:])(?:[\w%-]{12,}|(?<==)[^&#]{6,}|(?<=:)[^/@]+(?=@)|(?<=/)(?=[a-z-]*[\dA-Z])[\w%-]{6,})"
+)
+"""What can grant access in an address: a long or random part of its path, a value of its query, or its password."""
 
 _CARD = re.compile(r"(?<![\d.,/-])(?<!\d )(?:\d[ -]?){12,18}\d(?![ -]?\d)")
 _CARD_ISSUER = re.compile(r"4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3[068]\d{12}|6\d{15,18}")
@@ -155,29 +155,17 @@ def mask_secrets(text: str, before: str = "", after: str = "") -> str:
     return SECRET_MARK.join([*kept, text[position:]])
 
 
-def mask_known_secrets(text: str, secrets: Iterable[object]) -> str:
-    """Mask these secrets in an error's text, also where they are URL-encoded, and then any other credential.
+def mask_known_secrets(text: str, secrets: Iterable[str]) -> str:
+    """Mask these secrets in an error's text, and then any other credential. A secret address is also found in part.
 
-    A secret may be a list of several, or an address, of which an error may quote a part.
+    The text is URL-decoded first, since libraries differ in which characters they encode.
     """
-    parts = {str(part).strip() for secret in secrets if secret for part in _split_secret(secret)}
-    for part in sorted(parts | set(map(unquote, parts)), key=len, reverse=True):
-        if len(part) >= _MIN_SECRET_CHARS:
-            text = re.sub("".join(map(_match_encoded, part)), SECRET_MARK, text, flags=re.IGNORECASE)
+    parts = [part for secret in secrets for part in (secret, *_ADDRESS_PART.findall(secret)) if len(part) > 3]
+    forms = {form for part in parts for form in (part, unquote(part), part.replace(" ", "+"))}
+    text = strip_control_characters(unquote(text))
+    for form in sorted(forms, key=len, reverse=True):
+        text = text.replace(form, SECRET_MARK)
     return mask_secrets(text)
-
-
-def _split_secret(secret: object) -> list[object]:
-    """Return the items of a list, or a secret and, if it is an address, those of its parts that can grant access."""
-    if isinstance(secret, list):
-        return secret
-    address = str(secret) if "://" in str(secret) else ""
-    return [secret, *_URL_SECRET.findall(address), *re.findall(r"[\w%-]{12,}", address)]
-
-
-def _match_encoded(char: str) -> str:
-    """Return a pattern for a character as itself or URL-encoded. Libraries differ in which ones they encode."""
-    return f"(?>{quote(char, safe='', errors='replace')}|{re.escape(char.replace(' ', '+'))}|{re.escape(char)})"
 
 
 def has_credentials(text: str) -> bool:

@@ -1,11 +1,11 @@
 """Write other people's text into Markdown, so that a reader's program shows no more markup than the page does."""
 
 import re
-from string import digits
 
 from parley.text.controls import strip_control_characters
 
-_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
+_BEFORE_MARK = re.compile(r"(?=[\\`*_\[\]<>#|~&])|^(?=[-+=])|^\d+(?=[.)](?: |$))")
+"""Ends where plain text needs a backslash: before inline markup, a bullet, an underline, or the dot of a number."""
 _MARKUP = re.compile(
     r"""
     ^```[\w+-]*\n(?:(?!```).)*?^```$           # a block of code
@@ -20,13 +20,8 @@ _MARKUP = re.compile(
 
 def escape_markdown(text: str) -> str:
     """Put plain text on one line, and disarm its inline markup and any list marker at its start."""
-    spaced = " ".join(text.split())
-    line = strip_control_characters(spaced).strip().translate(_ESCAPES)
-
-    rest = line.lstrip(digits)
-    if line.startswith(("-", "+", "=")) or rest[:2].rstrip() in (".", ")"):
-        return f"{line.removesuffix(rest)}\\{rest}"
-    return line
+    line = strip_control_characters(" ".join(text.split())).strip()
+    return _BEFORE_MARK.sub(r"\g<0>\\", line)
 
 
 def disarm_markdown(markdown: str) -> str:

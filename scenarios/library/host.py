@@ -31,12 +31,14 @@ from parley.context import ProjectBriefing
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError
 from parley.identity import new_transaction, room_address, twin_address
+from parley.llm.masking import mask_request
 from parley.ports import ChatModel
 from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess
 from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, ProfileChanged, ProposalSubmitted
 from parley.settings import Settings
+from parley.text.credentials import mask_secrets
 from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
 from scenarios.library.in_memory.twin import InMemoryTwin, build_learner
 from scenarios.library.problems import warn
@@ -117,15 +119,17 @@ class InMemoryRoomHost:
         """Open the room, and let the twins debate, vote, or check a planner's proposal.
 
         Only a planner's room, or one that waits for people, is joined to the twins' journals. Any other room gives
-        twins no feedback, and books nothing.
+        twins no feedback, and books nothing. A program has written its texts, so their credentials are masked.
         """
-        config = await self._configure(request, context, is_plan=planner_proposal is not None)
+        config = await self._configure(
+            mask_request(request), mask_secrets(context), is_plan=planner_proposal is not None
+        )
         if config.wait_for_people or config.is_plan:
             for uid, twin in self._twins.items():
                 self._journal.attach(twin.journal.share(twin_address(uid)))
                 twin.journal.attach(self._journal.share(room_address(self._id)))
 
-        await self._rooms.open(config, planner_proposal=planner_proposal)
+        await self._rooms.open(config, planner_proposal=planner_proposal and mask_request(planner_proposal))
         return await self.refresh()
 
     async def submit(self, *commands: Command) -> RoomView:

@@ -30,7 +30,6 @@ from parley.rooms.submissions import CloseRequested, DeadlineChanged, ProposalSu
 from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
 from parley.text.controls import strip_control_characters
-from parley.text.credentials import mask_secrets
 from scenarios.library.host import AskPerson, InMemoryRoomHost
 from scenarios.library.in_memory.twin import PROJECT
 from scenarios.library.problems import explain_bad_input, list_options
@@ -121,9 +120,7 @@ def decide(
     with explain_bad_input():
         request = build_request(question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed)
         host = _build_host(twins)
-        view = run_blocking(
-            host.open(replace(request, guessing=guessing, wait_for_people=ask is not None), mask_secrets(context))
-        )
+        view = run_blocking(host.open(replace(request, guessing=guessing, wait_for_people=ask is not None), context))
         if ask:
             view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
         return build_decision(host, view)
@@ -164,7 +161,6 @@ class Room:
                 question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed
             )
             request = replace(request, guessing=guessing)
-            context = mask_secrets(context)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
@@ -173,9 +169,7 @@ class Room:
             if plan is None:
                 run_blocking(self._host.open(replace(request, expected=len(twins)), context))
             else:
-                run_blocking(
-                    self._host.open(request, context, mask_request(ProposalSubmitted(title=question, text=plan)))
-                )
+                run_blocking(self._host.open(request, context, ProposalSubmitted(title=question, text=plan)))
 
     @property
     def decision(self) -> Decision:
@@ -390,7 +384,7 @@ def build_request(
     if mode == "debate" and not twins[0].settings.has_model:
         raise ValueError(f"Without an LLM, a room is a poll. {NO_LLM}")
     choices = list_options(options)
-    request = RoomRequest(
+    return RoomRequest(
         project=PROJECT.id,
         question=question,
         participants=[twin.core.person.uid for twin in twins],
@@ -400,7 +394,6 @@ def build_request(
         rule=rule,
         seed=seed,
     )
-    return mask_request(request)
 
 
 def _check_twins(twins: Sequence[Twin]) -> None:

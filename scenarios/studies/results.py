@@ -23,8 +23,6 @@ from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, StudyTables
 type _Arm = StudyArm[Any]
 type _Study = BaseStudy[Any]
 
-_FORMULA = r"(?s)^\s*(?:[=@]|[+-].*[^\d.]).*"  # "-1.5" is none, also in a column of texts.
-
 
 class SavedBatch(NamedTuple):
     """A batch's file and its place in the study. Arms with the same condition share files."""
@@ -139,10 +137,9 @@ def write_results(
 
 
 def _disarm_formulas(column: pa.ChunkedArray) -> pa.ChunkedArray:
-    """Put an apostrophe before each text that a spreadsheet would run as a formula. Numbers stay as they are."""
-    if column.type != TEXT:
-        return column
-    return compute.replace_substring_regex(column, _FORMULA, r"'\0")
+    """Put an apostrophe before each text that a spreadsheet would run as a formula. A number such as "-1.5" stays."""
+    formula = compute.ReplaceSubstringOptions(r"(?s)^\s*(?:[=@]|[+-].*[^\d.]).*", r"'\0")
+    return compute.call_function("replace_substring_regex", [column], formula) if column.type == TEXT else column
 
 
 def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:

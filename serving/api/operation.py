@@ -23,7 +23,7 @@ class Operation[**P, R]:
     """A service function that runs only for callers whom its rule allows."""
 
     def __init__(self, function: ServiceFunction[P, R], rule: AccessRule, limit: RateName | None) -> None:
-        self._function = function
+        self._function: Callable[..., Awaitable[R]] = function
         self.rule = rule
         self.limit = limit
         self.name = function.__name__
@@ -48,15 +48,16 @@ class Operation[**P, R]:
         if self.limit:
             await access.spend(self.limit)
 
-        uid = call.arguments.get("uid")
         body = call.arguments.get("body")
-        if body and not access.caller.is_typing(names_person=bool(uid or getattr(body, "person", None))):
+        if body and not access.caller.is_typing(
+            names_person="uid" in call.arguments or bool(getattr(body, "person", None))
+        ):
             try:
                 call.arguments["body"] = mask_request(body)
             except ValidationError as error:
                 raise convert_validation_error(error, "Leave out the credentials. Each becomes [secret].") from None
 
-        with bind_cause(build_request_cause(access.caller, uid)):
+        with bind_cause(build_request_cause(access.caller, call.arguments.get("uid"))):
             return await self._function(*call.args, **call.kwargs)
 
 

@@ -295,8 +295,7 @@ def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
     if entry.superseded_at:
         details.append("superseded")
 
-    quote = escape_markdown(entry.quote)
-    return f'- **{escape_markdown(describe_entry(entry, profile))}**: "{quote}" ({", ".join(details)})'
+    return f'- **{escape_markdown(describe_entry(entry, profile))}**: "{escape_markdown(entry.quote)}" ({", ".join(details)})'
 
 
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
@@ -309,11 +308,8 @@ def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
     for (twin, _), session in sessions.items():
         yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
         for turn in session:
-            if isinstance(turn.event, MessageSent):
-                typed = "\n".join(map(escape_markdown, turn.event.content.splitlines()))
-                yield f"\n**{turn.event.sender}:** {typed}"
-            else:
-                yield f"\n**{twin}:** {turn.event.content}"
+            sender = turn.event.sender if isinstance(turn.event, MessageSent) else twin
+            yield f"\n**{sender}:** " + "\n".join(map(escape_markdown, turn.event.content.splitlines()))
 
 
 def _render_decisions(profile: Profile, results: Iterable[StoredEvent[ResultRemembered]]) -> Iterator[str]:

@@ -53,10 +53,10 @@ def fail_with(error: Exception) -> Connectors:
 @pytest.mark.parametrize(
     ("message", "secret"),
     [
-        *(("503 for /diary?t={}", token) for token in (TOKEN, quote(TOKEN), quote_plus(TOKEN), quote(TOKEN).lower())),
+        *(("503 for /diary?t={}", token) for token in (TOKEN, quote(TOKEN), quote_plus(TOKEN), quote(TOKEN, safe="+"))),
         ("The calendar at {} is busy", URL),
         ("503 for /proxy?to={}", quote(URL, safe="")),
-        ("503 for {}", "/calendar/anasprivatefeed/basic.ics"),
+        ("503 for /calendar/{}/basic.ics", "anasprivatefeed"),
         ("No feed {} in Travels", "anasprivatefeed"),
         ("{} has expired", "plumjam"),
         ("{} has expired", "figroll"),
