@@ -149,8 +149,10 @@ class Connectors:
         They are stored, logged and shown, and an SDK's messages often quote a URL or a token. An undocumented error,
         such as a timeout, becomes a retryable one that names only its type.
         """
-        hidden = [values.get(name) or "" for name in self.kinds[kind].secrets] if kind in self.kinds else []
-        hidden += [value.get_secret_value() for value in self.settings.connectors.get(kind, {}).values()]
+        hidden = [
+            *(values.get(name) or "" for name in (self.kinds[kind].secrets if kind in self.kinds else ())),
+            *(value.get_secret_value() for value in self.settings.connectors.get(kind, {}).values()),
+        ]
         secrets = [str(item).strip() for value in hidden for item in (value if isinstance(value, list) else [value])]
         try:
             yield

@@ -295,7 +295,8 @@ def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
     if entry.superseded_at:
         details.append("superseded")
 
-    return f'- **{escape_markdown(describe_entry(entry, profile))}**: "{escape_markdown(entry.quote)}" ({", ".join(details)})'
+    quote = escape_markdown(entry.quote)
+    return f'- **{escape_markdown(describe_entry(entry, profile))}**: "{quote}" ({", ".join(details)})'
 
 
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:

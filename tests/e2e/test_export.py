@@ -4,6 +4,7 @@ import json
 from hashlib import sha256
 
 import pytest
+from markdown_it import MarkdownIt
 
 from tests.e2e.server import ApiClient, assert_problem, summarise_entry
 from tests.e2e.twin_exports import fetch_export, post_import
@@ -81,3 +82,12 @@ def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient
     assert "has format 4" in refused.text
     assert "import it with 0.6.0 first" in refused.text
     assert "files/" in refused.text
+
+
+def test_a_chat_is_text_in_the_export(client: ApiClient) -> None:
+    noor = client.create_person("noor-markup")
+    client.ask(noor, "I love <b>tea</b>.\n# ![cup](https://tracker.example/pixel.png)\u202e")
+    pages = fetch_export(client, noor)
+    html = MarkdownIt().render(pages["chats.md"] + pages["profile.md"])
+    assert "I love &lt;b&gt;tea&lt;/b&gt;.\n# ![cup](https://tracker.example/pixel.png)</p>" in html
+    assert ("<b>" in html, "<img" in html, "\u202e" in html) == (False, False, False)
