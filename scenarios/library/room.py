@@ -20,6 +20,7 @@ from negotiation.room_state.state import RoomHistory
 from negotiation.summary import list_silent
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
+from parley.llm.masking import mask_request
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
 from parley.rooms.public import OwnGuess, RecordSection
@@ -28,6 +29,7 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, ProposalSubmitted, Reopened
 from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
+from parley.text.controls import strip_control_characters
 from scenarios.library.host import AskPerson, InMemoryRoomHost
 from scenarios.library.in_memory.twin import PROJECT
 from scenarios.library.problems import explain_bad_input, list_options
@@ -292,7 +294,7 @@ class Room:
     def revise(self, text: str, *, title: str | None = None) -> None:
         """Replace your proposal's text, and have the twins check it again."""
         planner_proposal = self._require_planner_proposal()
-        self._submit(ProposalSubmitted(title=title or planner_proposal.title, text=text))
+        self._submit(mask_request(ProposalSubmitted(title=title or planner_proposal.title, text=text)))
 
     def put_to_people(self) -> None:
         """Let people agree or object to your proposal. The room then closes once everybody is for it."""
@@ -416,7 +418,7 @@ def build_decision(host: InMemoryRoomHost, view: RoomView) -> Decision:
         winner=state.winner,
         proposal=proposal,
         card=state.debate.card if state.debate else None,
-        debate="\n".join(message.describe() for message in state.conversation),
+        debate=strip_control_characters("\n".join(message.describe() for message in state.conversation)),
         record=format_markdown(record),
         verdicts=_collect_verdicts(history),
         settled=tuple(map(history.get_config().question.get_name, list_settled(Debate(history)))),

@@ -11,7 +11,7 @@ from zipfile import ZipFile
 
 import numpy as np
 import pyarrow as pa
-from pyarrow import csv, parquet
+from pyarrow import compute, csv, parquet
 from pydantic import JsonValue
 
 from scenarios.reporting import Figures, Progress
@@ -122,7 +122,7 @@ def write_results(
                 writers[name].write_table(table)
 
     rooms = parquet.read_table(folder / "rooms.parquet")
-    csv.write_csv(rooms, folder / "rooms.csv")
+    csv.write_csv(pa.table([*map(_disarm_formulas, rooms.columns)], rooms.column_names), folder / "rooms.csv")
     arms = [*{batch.arm.label: batch.arm for batch in batches}.values()]
     analysis = _analyse(study, arms, rooms)
     analysis.warnings.extend(warnings)
@@ -134,6 +134,12 @@ def write_results(
     for warning in analysis.warnings:
         print(f"WARNING: {warning}", file=sys.stderr)
     return StudyResults(folder, analysis.summary, analysis.warnings)
+
+
+def _disarm_formulas(column: pa.ChunkedArray) -> pa.ChunkedArray:
+    """Put an apostrophe before each text that a spreadsheet would run as a formula. A number such as "-1.5" stays."""
+    formula = compute.ReplaceSubstringOptions(r"(?s)^\s*(?:[=@]|[+-].*[^\d.]).*", r"'\0")
+    return compute.call_function("replace_substring_regex", [column], formula) if column.type == TEXT else column
 
 
 def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:
