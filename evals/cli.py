@@ -505,6 +505,14 @@ def planner() -> Benchmark:
 
 
 @register
+def approvals() -> Benchmark:
+    """Measure an approval and the plan's size after many small changes. --limit sets their number (default: 2,000)."""
+    from evals.approvals import run
+
+    return Benchmark(run)
+
+
+@register
 def small_files(
     life: Annotated[Path, Option(exists=True, dir_okay=False, help="One life of LifeBench, as JSON.")],
     baseline: Baseline = None,

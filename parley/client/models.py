@@ -120,6 +120,14 @@ class AnswerOut(Model):
     """The room in which it has a decision reconsidered, if any."""
 
 
+class Approval(Model):
+    """The answer to a planner's request for approval, as things stand."""
+
+    answer: Literal["go", "wait", "stop"]
+    advice: str
+    """Why that is the `answer`, and what the planner is to do."""
+
+
 class AuthSettingsOut(Model):
     """How to sign in to this server."""
 
@@ -1136,6 +1144,10 @@ class ListRequest(Model):
     """How many of the best options it takes."""
     takes_ideas: bool | None = None
     """Whether twins and people may add options."""
+    changes: list[str] | None = None
+    """In a poll with `ends`: the labels of the options that replace those lines. Any other winner leaves the plan
+    as it is. By default the LLM reads that, and without one no option does.
+    """
 
 
 class ListedProposal(Model):
@@ -1591,7 +1603,7 @@ class PlanDecision(Model):
     agreed: int | None
     """How many agreed to a debate's wording in person. Null for a poll."""
     is_settled_by_twins: bool
-    """Nobody was asked: all twins agreed for their people. List it apart."""
+    """All twins agreed for their people. List it apart."""
     backing: str
     """Those two in a few words, or empty."""
     decided_on: date
@@ -2184,8 +2196,9 @@ class PublicQuestion(Model):
 class PublicResult(Model):
     """The result of one round, as typed values. The record has it in words.
 
-    Attributes:     winner: All that is adopted, as one option. A debate has none until it closes.     adopted:
-    Its parts: in a poll, what each list picks, and each task with its owner.     provisional: The winner may be
+    Attributes:     round: From 1. It is 0 while a debate is open, since every private answer starts a round
+    too.     winner: All that is adopted, as one option. A debate has none until it closes.     adopted: Its
+    parts: in a poll, what each list picks, and each task with its owner.     provisional: The winner may be
     impossible for somebody. `pending` says why, and never whose doubt it is.     best_guess: Unknown ratings
     could change the winner.     questions: What the round asked the reader.     ruled_out: The labels of a
     poll's options that are not possible for somebody.     best_attended: If no time suits everybody, what the
@@ -2450,7 +2463,7 @@ class RoomProgress(Model):
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
     """Why the room is closed, if it is."""
     rounds: list[RoundSummary]
-    """The results so far, oldest first."""
+    """The results so far, oldest first. Of a debate, its closings."""
 
 
 class RoomReleaseOut(Model):
@@ -2558,6 +2571,8 @@ class RoomState(Model):
     record: DecisionRecord
     debate: PublicDebate | None
     """The proposal and how it stands. Null in a poll."""
+    approval: Approval | None = None
+    """If it is a request for approval. Not with `as_of`."""
     poll: PublicPoll | None
     """The options and how they fare. Null in a debate."""
     result: PublicResult | None
@@ -2725,8 +2740,8 @@ class ShownLine(Model):
     """The next time of each meeting on your clock, if that is not the decision's."""
     coming_days: list[date]
     """The next days of its meetings, which the project's owner can call off."""
-    lifetime: Literal["stands", "occasion", "task"]
-    """It stands until it is ended, passes with its occasion, or is a task."""
+    lifetime: Literal["stands", "occasion", "task", "one_off"]
+    """It stands until ended, passes with its occasion, is a task, or is a one-off that passes in a week."""
     state: Literal["holds", "done", "past", "ended"]
     left_at: datetime | None
     """When it became history."""
@@ -2765,7 +2780,7 @@ class ShownProposal(Model):
     ends: list[EndedLine]
     """The lines of the project's plan that end with its adoption."""
     is_vetoed: bool
-    """It is not possible for somebody."""
+    """The twins' check has found it not possible for somebody."""
     is_provisional: bool
     """It may not be possible for somebody."""
 

@@ -54,8 +54,9 @@ class Operations:
         """Ask whether you may do something: the `answer` is `go`, `wait` or `stop`, with `advice`.
 
         The twins check it. Unless that stops it, those people are asked whose twins have not settled it, also
-        if the check outlasts this request. GET /rooms/{id} has the current `answer`. Without an LLM: 409.
-        Repeating a request with the same `Idempotency-Key` returns the same room.
+        if the check outlasts this request. GET /rooms/{id} has the current `answer`. Without an LLM: 409. A
+        repeat of an intention and its diff is the same request, with or without an `Idempotency-Key`: while
+        that is open, for a day after its answer, and while its line stands, unless it is a one-off change.
         """
 
     @operation("POST", "/auth/consent/preview")
@@ -657,7 +658,10 @@ class Operations:
     def list_proposals(
         self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
     ) -> list[models.ListedProposal]:
-        """List what has become of the proposals, requests for approval and other rooms of planners, newest first."""
+        """List what has become of the proposals, requests for approval and other rooms of planners, newest first.
+
+        What was adopted stays listed after its room has been deleted.
+        """
 
     @operation("GET", "/projects/{id}/suggestions")
     def suggest_questions(self, id: str) -> models.SuggestedQuestions:
@@ -678,6 +682,10 @@ class Operations:
     ) -> models.PlanTask:
         """Add a task for yourself to the plan. Adding it again has no effect while it is open."""
 
+    @operation("DELETE", "/projects/{id}/tasks/{line}", query=["person"])
+    def delete_task(self, id: str, line: str, *, person: str | None = NOT_GIVEN) -> None:
+        """Take a task that you have added out of the plan."""
+
     @operation("PUT", "/projects/{id}/tasks/{line}")
     def mark_task(
         self,
@@ -694,6 +702,10 @@ class Operations:
         Its owner may do all of that. Any member may take a task that is only offered or has no owner, and the
         project's owner may mark any as done or open.
         """
+
+    @operation("PUT", "/projects/{id}/tasks/{line}/label")
+    def reword_task(self, id: str, line: str, *, label: str, person: str | None = NOT_GIVEN) -> models.PlanTask:
+        """Give other words to a task that you have added. It is then a new line, with a new ID."""
 
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
@@ -1030,7 +1042,8 @@ class Operations:
     def put_plan_to_people(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
         """Ask the people to agree or object to your proposal, or to the one that you asked the mediator for.
 
-        The room closes once all agree, or at the deadline. You can cancel it, but nobody can close it.
+        It is adopted once all agree or, at the deadline, if more than half have and nobody objects. You can
+        cancel it, but nobody can close it.
         """
 
     @operation("POST", "/rooms/{id}/poll", headers=["idempotency_key"])

@@ -22,7 +22,7 @@ _STRUCTURE = re.compile(r'(^\[?\{".*\}\]?$|</?[a-z]+(?: [a-z]+="[\w :/+-]{0,20}"
 _JSON_STRING = re.compile(r'(?P<key>"\w+": ?)?(?P<value>"(?:[^"\\]++|\\.)*+")')
 _PROSE_FIELDS = {
     *("intention", "diff", "title", "text", "label", "owner", "name", "description", "topic", "note", "context"),
-    *("question", "options", "option", "ideas", "contains", "repeats", "after", "not_same_person"),
+    *("question", "options", "option", "changes", "ideas", "contains", "repeats", "after", "not_same_person"),
     *("message", "content", "answer", "why", "words", "add", "reason", "wording", "rewrite", "searches"),
 }
 """The fields of requests that hold words. Others hold IDs, addresses or tokens, which must arrive as they were sent."""

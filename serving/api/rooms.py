@@ -668,17 +668,18 @@ def _is_opener(config: RoomConfig, access: Access) -> bool:
 
 
 async def require_in_person(room: str, services: Services, access: Access) -> None:
-    """Raise RequestError (403) if an agent would answer a request for approval, or the challenge of one.
+    """Raise RequestError (403) if an agent would answer a request for approval, or the challenge of one."""
+    if access.is_agent:
+        config = (await services.rooms.view(room)).config
+        plan = await services.adapters.plans.load(config.question.project)
+        challenged = plan.find_decision(config.question.project_context.challenges)
+        if config.asks_approval or (challenged and challenged.request):
+            raise refuse_agent()
 
-    That holds for a person's own agent too, since a planner could otherwise give itself the yes that it needs.
-    """
-    if not (access.is_tool_call or access.caller.agent):
-        return
-    config = (await services.rooms.view(room)).config
-    asked = config.question
-    challenged = (await services.adapters.plans.load(asked.project)).find_decision(asked.project_context.challenges)
-    if config.asks_approval or (challenged and challenged.request):
-        raise RequestError("No agent answers a request for approval.", 403, "Have the person answer on Parley's page.")
+
+def refuse_agent() -> RequestError:
+    """Return the error for an agent that answers a request. Even a person's own could give a planner its yes."""
+    return RequestError("No agent answers a request for approval.", 403, "Have the person answer on Parley's page.")
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:

@@ -19,6 +19,7 @@ from serving.api.digests import teach_review
 from serving.api.operation import operation, route
 from serving.api.project_plan import Member, identify_member
 from serving.api.room_setup import configure_room, date_notices
+from serving.api.rooms import refuse_agent
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_member
@@ -56,6 +57,8 @@ async def challenge_decision(services: Services, access: Access, id: Uid, room: 
     decision = (await services.adapters.plans.load(id)).find_decision(room)
     if decision is None:
         raise RequestError("The plan has no such decision.", 404, f"Take its `room_id` from GET /projects/{id}/plan.")
+    if decision.request and access.is_agent:
+        raise refuse_agent()
     told = await date_notices([decision], id, person, services)
     if obstacle := find_obstacle(decision, person, told.get(room), services.adapters.clock.now()):
         raise RequestError(obstacle, 409, "Ask the group to change it: choose “Change this” on one of its lines.")

@@ -55,12 +55,12 @@ class Access:
 
     Attributes:
         caller: Who calls, with the roles that the latest check found.
-        is_tool_call: They call over MCP or A2A, so they are an agent, whichever token they have.
+        is_agent: They have an agent's token, or call over MCP or A2A with any.
     """
 
     def __init__(self, caller: Caller, postgres: Postgres, limiter: RateLimiter) -> None:
         self.caller = caller
-        self.is_tool_call = False
+        self.is_agent = bool(caller.agent)
         self._postgres = postgres
         self._registry = Registry(postgres)
         self._limiter = limiter

@@ -129,7 +129,7 @@ class AgentTool:
 
     async def _call_operation(self, arguments: BaseModel, call: ToolCall) -> Json:
         """Call the operation with its own parameters, however long that takes, and return its report."""
-        call.access.is_tool_call = True
+        call.access.is_agent = True
         values: dict[str, Any] = {}
         for name, parameter in self._parameters.items():
             if name == "body":

@@ -239,7 +239,7 @@ COMMON_TOOLS = {
         [
             *("project", "question", "title", "lists.name", "lists.kind", "lists.options", "lists.picks"),
             *("period.start", "period.end", "mode", "participants", "wait_for_people", "closes_at", "secret"),
-            *("ends", "idempotency_key"),
+            *("ends", "lists.changes", "idempotency_key"),
         ],
         reports.report_opened_room,
         hints={
@@ -249,6 +249,7 @@ COMMON_TOOLS = {
             "lists.kind": "`tasks` are all shared out.",
             "lists.options": "With times and prices, or hours and due date. By default, twins add some.",
             "lists.picks": "How many of the best to take.",
+            "lists.changes": "Without an LLM, the options that would replace `ends`.",
             "period": "When it may take place.",
             "mode": "A debate ends in one proposal.",
             "participants": "",
@@ -308,7 +309,7 @@ PLANNER_TOOLS = {
     "put_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask people to agree. It is adopted once all do, or counted at `closes_at`.",
+        "Ask people to agree. It needs all, or most and no objection at `closes_at`.",
         ["room_id", "closes_at"],
         hints={"closes_at": "Default: in 3 days."},
     ),
@@ -375,7 +376,7 @@ ASSISTANT_TOOLS = {
         votes.agree,
         "replaces",
         "Pass on your person's own yes to a proposal, after showing them all of its `headline`, `decision`, "
-        "`fact_lines` and `ends`. Never agree in their place.",
+        "`fact_lines` and `ends`. Never agree in their place. A request for approval needs the page.",
         ["room_id", "proposal", "person"],
         hints={"proposal": "Its `id` in get_room."},
     ),

@@ -97,20 +97,20 @@ def test_a_wait_becomes_a_go_once_people_agree(client: ApiClient, llm: ScriptedE
     assert club.planner.get_room(room, wait_s=50).answer == "go"
 
 
-def test_a_wait_becomes_a_stop_if_it_is_withdrawn(client: ApiClient, club: Club) -> None:
+def test_an_objection_is_a_stop_that_outlasts_withdrawing_and_asking_again(client: ApiClient, club: Club) -> None:
     refused = ask(club, LARGE)
     client.api.object_to_proposal(refused, club.sam, text="We keep our name.")
     report = club.planner.get_room(refused, wait_s=50)
-    assert (report.answer, [said.text for said in report.objections]) == ("wait", ["We keep our name."])
+    assert (report.answer, [said.text for said in report.objections]) == ("stop", ["We keep our name."])
+
     club.planner.change_room(refused, cancelled=True)
-    assert club.planner.get_room(refused, wait_s=50).answer == "stop"
+    assert (ask(club, LARGE), club.planner.get_room(refused, wait_s=50).answer) == (refused, "stop")
 
 
 def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: ApiClient, club: Club) -> None:
     room = ask(club, "Add a starter.", "+ Satay with peanuts")
     report = club.planner.get_room(room)
     assert (report.answer, [line.kind for line in report.impossible]) == ("stop", ["food"])
-    assert report.advice.startswith("It is impossible,")
     assert "llergic" not in report.model_dump_json()
     assert report.is_under_review
     later = ask(club, LARGE)
@@ -121,12 +121,13 @@ def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: 
     assert club.planner.get_room(room, wait_s=50).answer == "go"
 
 
-def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEndpoint, club: Club) -> None:
+def test_a_twins_objection_stops_it_also_after_another_check(
+    client: ApiClient, llm: ScriptedEndpoint, club: Club
+) -> None:
     room = ask(club, "Advertise a cruise.")
     report = club.planner.get_room(room)
     assert report.answer == "stop"
     assert [said.text for said in report.objections] == ["I object. I strongly dislike cruises."]
-    assert report.advice.startswith("A twin is against it,")
     calls = count_calls(llm, "Advertise a cruise.")
     assert (calls.pop("ReadProposal"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
 

@@ -47,7 +47,7 @@ def test_a_purchase_counts_in_its_period(period: BudgetPeriod, day: str, most: i
 def test_a_price_for_each_person_is_paid_by_all_who_pay_it() -> None:
     club = Club()
     club.decide("We pay for shirts.", costs=[pay(10, "person")])
-    club.decide("We pay for a course.", costs=[pay(20, "person", people=["Ben"])])
+    club.decide("We pay for a course.", costs=[pay(20, "person", members=["Ben"])])
 
     assert (fits(club, "total", 50), fits(club, "total", 51)) == (True, False)
 

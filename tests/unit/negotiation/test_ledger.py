@@ -310,7 +310,7 @@ def test_a_new_kind_of_fact_is_joined_and_cannot_go_unshown(monkeypatch: pytest.
 def test_a_shift_passes_with_its_hours_and_is_never_overdue(club: Club) -> None:
     shift = {"label": "Bar", "line": "Ben runs", "start": "2026-06-05T19:00", "end": "2026-06-05T21:00"}
     task = {"label": "Bar", "line": "Ben runs", "owner": "Ben", "last_day": "2026-06-05"}
-    club.decide("Ben runs the bar.", "Ben prints.", meetings=[shift | {"people": ["Ben"]}], tasks=[task, POSTERS])
+    club.decide("Ben runs the bar.", "Ben prints.", meetings=[shift | {"members": ["Ben"]}], tasks=[task, POSTERS])
     club.wait_until("2026-06-06")
 
     assert club.find("Ben runs").state == "past"
