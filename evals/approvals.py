@@ -1,6 +1,6 @@
 """What a coding agent meets in a project that has approved many small changes, beside a new project.
 
-Three twins settle each change, with a scripted LLM that answers at once. The server's clock moves on by a day at a time.
+Three twins settle each change, with a scripted LLM that answers at once. The server's clock moves on day by day.
 """
 
 import time

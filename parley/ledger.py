@@ -53,7 +53,7 @@ class Ledger:
 
     def extend(self, entries: Sequence[StoredEvent[LedgerEvent]]) -> Ledger:
         """Return the ledger with further entries. This one stays as it is, and its work is not repeated."""
-        extended = copy(self)
+        extended: Ledger = copy(self)
         vars(extended).update({name: copy(part) for name, part in vars(self).items() if isinstance(part, dict | set)})
         extended._advance(entries)
         return extended

@@ -189,7 +189,8 @@ def task(team: Team) -> None:
     team.visit("mark_task", line=line, is_done=True)
 
     added = team.visit("add_task", label=f"Buy {team.prose.make_word()}")
-    team.call("mark_task", line=added["id"], is_done=True)
+    reworded = team.visit("reword_task", line=added["id"], label=f"Buy {team.prose.make_word()}")
+    team.visit("delete_task", line=reworded["id"])
     team.call("delete_room", id=room)
 
 

@@ -8,6 +8,7 @@ from offline.text.labels import read_label
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables
 from parley.testing.scripted.evidence import read_items
 from parley.testing.scripted.scenario import Call, Json, Scenario
+from parley.text.words import split_words
 
 _DATE = re.compile(r"^\d{4}-\d\d-\d\d: ")
 _AGAINST = re.compile(r"dislike|hate|disagree|avoid|against", re.IGNORECASE)
@@ -71,12 +72,9 @@ def _find_choices(data: Json, label: str) -> list[int]:
 
 
 def _find_refusals(data: Json, text: str) -> list[int]:
-    """Return the numbers of the person's objections to a proposal of which a text has most words."""
-    words = _list_words(text)
-    refused = {
-        number: _list_words(fields.get("objected_to", "")) for number, fields in data.get("evidence", {}).items()
-    }
-    return [int(number) for number, theirs in refused.items() if 2 * len(theirs & words) > len(theirs)]
+    """Return the numbers of the person's objections to a proposal of which a text has all words."""
+    refused = {n: fields["objected_to"] for n, fields in data.get("evidence", {}).items() if "objected_to" in fields}
+    return [int(number) for number, words in refused.items() if set(split_words(words)) <= set(split_words(text))]
 
 
 def _judge_option(data: Json, option: Json) -> Json:
