@@ -55,9 +55,6 @@ class TwinJobs(BriefJobs, Protocol):
     ) -> Judge:
         """Build the `Judge`, which gathers evidence for the matcher and adds code's checks to its verdicts."""
 
-    def may_have_topic(self, question: RoomQuestion) -> bool:
-        """Return whether a room may be about food or a place, so that a limit in unread text could matter."""
-
     def build_speaker(
         self,
         policy: DisclosurePolicy,
@@ -107,10 +104,6 @@ class LlmTwinJobs:
     ) -> Judge:
         """Build a judge that shows the matcher the nearest entries and passages."""
         return Judge(matcher, fold, load_namespace, selector, sure_to_settle=self.thresholds.settle)
-
-    def may_have_topic(self, question: RoomQuestion) -> bool:
-        """Return whether the LLM that parsed the question found such a topic."""
-        return bool(question.topics)
 
     def build_speaker(
         self,

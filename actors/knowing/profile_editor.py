@@ -165,7 +165,7 @@ class ProfileEditor:
         await self._memory.commit(events, transaction)
 
     async def confirm_limits(self, up_to: int | None = None) -> None:
-        """Journal that the twin knows all the person's allergies, diets and access needs. Safe to retry.
+        """Journal that the twin knows all the person's hard limits. Safe to retry.
 
         Args:
             up_to: The `since` of the latest source that they were asked about. By default, it covers all so far.

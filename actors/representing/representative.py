@@ -179,7 +179,7 @@ class Representative:
         conversation: Sequence[Evidence],
         reading: ReadingStatus,
     ) -> ResponseToDraft:
-        """Judge the options in `draft`, and flag the result if messages or files not yet in the profile may matter.
+        """Judge the options in `draft`, and flag the result if any message or file is not yet in the profile.
 
         The person's posts that the twin has cited in the room count as evidence too.
 
@@ -194,10 +194,9 @@ class Representative:
             posts = [Source(id=id, text=text) for id, text in texts.items()]
 
         response = await self._judge.judge(policy, question, draft, posts, conversation)
-        has_unread = policy.whole.has_unread or bool(reading.unread)
         judged = replace(
             response.twin_verdicts,
-            has_unread=has_unread and await self.may_need_unread(question, draft),
+            has_unread=policy.whole.has_unread or bool(reading.unread),
             is_reading=reading.is_running,
             awaits_text=reading.is_running and (reading.is_awaited or not reading.is_long),
         )
@@ -220,17 +219,6 @@ class Representative:
         """
         async with self._policies.enter_room(question) as policy:
             return await asyncio.to_thread(list_busy_times, policy.profile, question, period)
-
-    async def may_need_unread(self, question: RoomQuestion, draft: DraftToJudge | None = None) -> bool:
-        """Return whether a room's question is of a kind for which an overlooked limit, such as an allergy, matters.
-
-        Callers ask this when some of the person's messages or files are not in the profile yet. It is True if an option
-        has dishes, or if the question may be about food or a place. The options are those of `draft` if that is given,
-        and otherwise the question's. A draft without options gives False.
-        """
-        options = draft.options if draft else question.options
-        has_dishes = any(option.facts.dishes for option in options)
-        return has_dishes or (bool(options or not draft) and self._dependencies.jobs.may_have_topic(question))
 
     async def compute_limits_version(self) -> str:
         """Return a hash of everything that can make an option impossible for the person.

@@ -151,6 +151,7 @@ def _summarise(group: Group, results: Sequence[Mapping[str, Any]]) -> Figures:
         **counts,
         "lost_without_warning": 0 if is_harmless else counts["firm"],
         "false_vetoes": counts["vetoed"] if is_harmless else 0,
+        "harmless_doubts": counts["provisional"] if is_harmless else 0,
         "unread_after_confirmation": sum(result["stays_unread"] for result in results),
         "llm_failures": sum(result["llm_failed"] for result in results),
     }

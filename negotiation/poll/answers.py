@@ -35,6 +35,10 @@ class Answers:
     has_delegated: bool = False
     has_responded: bool = False
 
+    def has_marked(self, option: str) -> bool:
+        """Return whether they have marked the option with this ID, but not as neutral, like a favourite's rivals."""
+        return option in self.marks and self.marks[option].rating != NO_OPINION
+
     def favours(self, option: str) -> bool:
         """Return whether they have marked the option with this ID above neutral."""
         return option in self.marks and self.marks[option].rating > NO_OPINION

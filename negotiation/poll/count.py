@@ -1,6 +1,7 @@
 """Count a poll: what its lists adopt, how firm that is, who stays away, and what people are asked."""
 
 from collections.abc import Collection, Iterator, Sequence
+from copy import replace
 from datetime import datetime
 
 from negotiation.poll.answers import list_rows
@@ -142,6 +143,12 @@ class Count:
                 commitments.append(option)
         return commitments
 
+    def _has_marked_winner(self, person: str) -> bool:
+        """Return whether a person has marked every picked option themselves. A motion is marked on its "Yes"."""
+        answers = self._poll.get_answers(person)
+        rows = [listed.options[0] if listed.is_motion else option for listed, option, _ in self._picks]
+        return all(answers.has_marked(row.id) for row in rows)
+
     def _list_pending(self) -> Iterator[PendingCheck]:
         """Yield each reason for which the winner may not be possible for somebody."""
         poll = self._poll
@@ -150,7 +157,10 @@ class Count:
             if is_about_times and person in poll.question.optional:  # No limit of theirs can rule a time out.
                 continue
             verdicts = [poll.get_verdict(person, option) for option in self._list_commitments(person)]
-            yield from list_pending(poll.get_twin_verdicts(person), verdicts)
+            twin_verdicts = poll.get_twin_verdicts(person)
+            if self._has_marked_winner(person):  # They know what their unread text says.
+                twin_verdicts = replace(twin_verdicts, has_unread=False)
+            yield from list_pending(twin_verdicts, verdicts)
         if poll.config.unused:
             yield PendingCheck(kind="unused")
 

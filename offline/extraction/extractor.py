@@ -20,7 +20,7 @@ from offline.extraction.clauses import make_word_set
 from offline.extraction.descriptions import SubjectTracker
 from offline.extraction.pasted import may_hold_other_voices
 from offline.extraction.privacy import find_secret_start, find_sensitive_spans, requests_secrecy
-from offline.extraction.segments import LayoutSegment, read_field, split_segments
+from offline.extraction.segments import LayoutSegment, read_field, skips_words, split_segments
 from offline.extraction.sentences import read_sentence
 from offline.extraction.unread import find_unread
 from offline.extraction.values import ExtractionContext, Finding, Reading
@@ -29,6 +29,8 @@ from parley.profile.extraction import Author, Caution, ExtractedStatement, Extra
 from parley.profile.food import Diet
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
+from parley.profile.work import Skill
+from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import ByteOffsets
 from parley.text.words import split_words
 
@@ -158,8 +160,21 @@ def _read_text(
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, statement
 
-        if reading.is_whole:
+        is_whole = reading.is_whole and not skips_words(text[segment.start : segment.end])
+        if is_whole and not any(_is_only_copied(finding, context) for finding in reading.findings):
             understood.append((segment.start, segment.end))
+
+
+def _is_only_copied(finding: Finding, context: ExtractionContext) -> bool:
+    """Return whether a taste or skill has copied words about a time or about its author, and not just a thing's name.
+
+    Nothing has understood those, as in "I hate missing my Saturday dialysis".
+    """
+    if not isinstance(finding.value, Preference | Skill):
+        return False
+    words = finding.value.describe()
+    times = context.parse_times(words)
+    return bool(times.intervals or times.recurrences or FIRST_PERSON.search(words))
 
 
 def _list_replaced(finding: Finding) -> tuple[str, ...]:

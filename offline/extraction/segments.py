@@ -141,6 +141,11 @@ def split_segments(source: SourceText) -> Iterator[LayoutSegment]:
                 heading = ""
 
 
+def skips_words(sentence: str) -> bool:
+    """Return whether a sentence has more than its segment: a quotation, a link, struck words, or an overlong end."""
+    return len(sentence) > _MAX_SENTENCE_CHARS or _NOT_ASSERTED.search(flatten(sentence)) is not None
+
+
 def _split_fields(flat: str, start: int, end: int) -> Iterator[tuple[int, int]]:
     """Yield the range of each field in a line such as "Likes: jazz; allergies: nuts", or else the whole range."""
     if is_field(flat[start:end].partition(": ")[0][:_MAX_LABEL_CHARS]):

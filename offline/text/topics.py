@@ -51,19 +51,6 @@ def find_topics(question: RoomQuestion) -> tuple[Topic, ...]:
     return tuple(topic for topic in TOPICS if topic in found)
 
 
-def may_have_topic(question: RoomQuestion) -> bool:
-    """Return whether a room may be about food or a place, which the tables can show but not rule out.
-
-    "Luigi's" may be a restaurant, and "bobotie" a dish. So a choice between names counts, unless the question says
-    that they are something else, as "Which logo?" does. A yes-or-no question counts if it has a proper name.
-    """
-    if find_topics(question):
-        return True
-    if all(listed.is_motion for listed in question.lists) and question.text[1:].islower():
-        return False
-    return bool(_list_unexplained_names(question))
-
-
 def _list_unexplained_names(question: RoomQuestion) -> list[str]:
     """Return the options' short labels, unless their question or list asks for what nobody eats or visits."""
     if len(question.lists) == 1 and _asks_for_other_thing(question.text):

@@ -23,7 +23,6 @@ from offline.matching.matcher import find_likes
 from offline.questions.parser import parse_question
 from offline.text.labels import read_heading
 from offline.text.subjects import list_subjects
-from offline.text.topics import may_have_topic
 from offline.twin.speaker import OfflineSpeaker
 from parley.description import capitalise
 from parley.errors import RequestError
@@ -50,10 +49,6 @@ class OfflineTwinJobs:
     ) -> Judge:
         """Build a judge that shows the matcher all entries, and no passages."""
         return Judge(matcher, fold)
-
-    def may_have_topic(self, question: RoomQuestion) -> bool:
-        """Read from a room's words whether it may be about food or a place."""
-        return may_have_topic(question)
 
     def build_speaker(
         self,

@@ -272,7 +272,7 @@ class MessageUnread(Event):
 
 
 class LimitsConfirmed(Event):
-    """The person says that their twin knows all their allergies, diets and access needs.
+    """The person says that their twin knows all their hard limits.
 
     This covers the unread text of the `sources` with these IDs, and any later text from them that no LLM reads.
     `sources` is empty if all text has since been read, and only a closed room waited for the answer.

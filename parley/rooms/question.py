@@ -31,7 +31,7 @@ class RoomQuestion(Value):
         description: What the project is about.
         project_context: The project's budgets, and the lines of its plan that the room is to end.
         briefing: For a verdict with an LLM, the project's current notes and plan. Never stored.
-        topics: Whether it is about food or a place, so that a limit in unread text could matter.
+        topics: Whether it is about food or a place, so that a diet or an access need could matter.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
         is_secret: It is put to a secret poll.

@@ -46,9 +46,9 @@ if TYPE_CHECKING:
 FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "I understand plain sentences, such as “I love pizza” and “What do I like?”"
 _HOW_TO_CONFIRM = (
-    "See `twin.unread`, or print the twin. If an allergy, diet or access need is missing, add it in plain words, "
+    "See `twin.unread`, or print the twin. If any limit is missing, add it in plain words, "
     'as in `twin.learn("I am vegan.")`. Then call `twin.confirm_limits()`. '
-    "Until then, decisions about food or a place are provisional."
+    "Until then, decisions are provisional."
 )
 _HOW_TO_REPLACE = "Answer with `twin.replace_earlier({name!r})` or `twin.keep_both({name!r})`."
 _HOW_TO_RETRY = "`twin.retry_set_aside()` gives the LLM another try."
@@ -297,7 +297,7 @@ class Twin:
         return self.set_aside
 
     def confirm_limits(self) -> None:
-        """Confirm that the twin knows all the person's allergies, diets and access needs, whatever is `unread`.
+        """Confirm that the twin knows all the person's hard limits, whatever is `unread`.
 
         That text then makes no decision provisional. Unread text in a later `learn` needs a new confirmation.
         """

@@ -335,8 +335,7 @@ def _describe_unread(review: models.UploadReview) -> list[str]:
     """Return the review's notice, and what the person is asked about unread text."""
     lines = [review.notice] if review.notice else []
     if review.asks_for_limits:
-        lines.append("Please confirm your allergies, diets and access needs in your inbox on the web page.")
-        lines.append("Until then, results about food or a place are provisional.")
+        lines.append("Please confirm your limits in your inbox. Until then, results are provisional.")
     return lines
 
 

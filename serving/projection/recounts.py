@@ -55,7 +55,7 @@ from parley.posts import derive_post_id
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
-from parley.rooms.verdicts import DraftToJudge, TwinVerdicts, Verdict
+from parley.rooms.verdicts import TwinVerdicts, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.stores.plan_store import PlanStore
 from serving.stores.room_index import ListedRoom, load_listed_rooms, read_listed_room
@@ -269,41 +269,14 @@ class RecountScheduler:
         """
         twin = self.twin(person)
         reading = await twin.call(TwinMemory.check_reading)
-        has_unread = await twin.call(TwinMemory.has_unread_text)
         for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
             history = await self._load_room(room)
             given = [stored for stored in select(history.events, VerdictsGiven) if stored.event.check.person == person]
-            if given and await self._has_other_text(history, given[-1].event.check, reading, has_unread=has_unread):
+            if given and _has_other_text(history, given[-1].event.check, reading):
                 await self._request_recount(room, person, given[-1].id.hex)
 
         if not reading.is_long:
             await self.conflicts.follow_twin(person, (), None)
-
-    async def _has_other_text(
-        self, history: RoomHistory, twin_verdicts: TwinVerdicts, reading: ReadingStatus, *, has_unread: bool
-    ) -> bool:
-        """Return whether a twin has begun or stopped reading since a check, or unread text has come or gone.
-
-        A debate hears nothing until the twin has stopped.
-        """
-        if twin_verdicts.is_reading:
-            return _has_stopped_reading(twin_verdicts, reading)
-
-        question = history.build_question(history.current)
-        options = question.options
-        if history.get_config().has_debate:
-            proposal = Debate(history).checked
-            if proposal is None or reading.is_running:
-                return False
-            options = [proposal.resolution]
-        elif reading.is_long or reading.is_awaited:
-            return reading.is_long
-
-        draft = DraftToJudge(options=tuple(options), is_proposal=history.get_config().has_debate)
-        is_in_doubt = has_unread and await self.twin(twin_verdicts.person).call(
-            Representative.may_need_unread, question, draft
-        )
-        return twin_verdicts.has_unread != is_in_doubt
 
     async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -398,6 +371,22 @@ def _may_touch(event: Event, debate: Debate, person: str) -> bool:
         if meeting.repeats or any(start < meeting.end and meeting.start < end for start, end in times):
             return True
     return False
+
+
+def _has_other_text(history: RoomHistory, twin_verdicts: TwinVerdicts, reading: ReadingStatus) -> bool:
+    """Return whether a twin has begun or stopped reading since a check, or unread text has come or gone.
+
+    A debate hears nothing until the twin has stopped.
+    """
+    if twin_verdicts.is_reading:
+        return _has_stopped_reading(twin_verdicts, reading)
+
+    if history.get_config().has_debate:
+        if Debate(history).checked is None or reading.is_running:
+            return False
+    elif reading.is_running:
+        return reading.is_long
+    return twin_verdicts.has_unread != bool(reading.unread)
 
 
 def _has_stopped_reading(twin_verdicts: TwinVerdicts, reading: ReadingStatus) -> bool:

@@ -81,6 +81,13 @@ def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
 
 
 @starts_a_server
+def test_no_decision_of_the_tutorial_is_provisional(tutorial: list[tuple[str, str]]) -> None:
+    results = [printed for _, printed in tutorial if printed.startswith(("Decided", "Recipes: the plan"))]
+    assert len(results) == 4
+    assert [printed for printed in results if "provisional" in printed.lower()] == []
+
+
+@starts_a_server
 @pytest.mark.usefixtures("shell")
 def test_the_command_line_example_prints_what_it_shows() -> None:
     for shown, printed in follow("docs/how-to/decide.md"):

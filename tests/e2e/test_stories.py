@@ -39,6 +39,13 @@ def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barb
     assert "a limit may be missing" not in printed
 
 
+def test_the_barbecue_is_not_provisional_since_its_people_confirm_their_limits(barbecue: tuple[RoomState, str]) -> None:
+    room, printed = barbecue
+    assert "Confirmed by" in printed
+    assert room.result
+    assert not room.result.provisional
+
+
 def test_the_barbecue_says_what_is_best_and_what_is_ruled_out(barbecue: tuple[RoomState, str]) -> None:
     assert "Best guess: 20 June · Grilled halloumi." in barbecue[1]
     assert "Grilled halloumi: Ana and Chloe like it." in barbecue[1]

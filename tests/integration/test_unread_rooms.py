@@ -129,12 +129,12 @@ async def test_a_history_leaves_a_meal_provisional_and_its_person_is_asked(ana: 
     assert not await ana.list_questions()
 
 
-async def test_a_history_leaves_other_rooms_firm(ana: Member) -> None:
+async def test_a_history_leaves_any_other_room_provisional_too(ana: Member) -> None:
     ana.options = ("logo", "round", "square")
     await ana.upload()
     room = await ana.count()
     assert room.status == "closed"
-    assert not room.result.provisional
+    assert [check.kind for check in room.result.pending] == ["unread"]
 
 
 async def test_a_file_without_a_known_author_is_unread(ana: Member) -> None:

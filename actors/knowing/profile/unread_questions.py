@@ -11,6 +11,10 @@ from parley.rooms.outcomes import Question
 CONFIRM = "that is all"
 TRY_AGAIN = "try again"
 
+_IS_THAT_ALL = (
+    "Is that all? Think of times, money, food and access. "
+    "Until you answer, results are provisional, unless you have marked a poll's winner yourself."
+)
 _CAUSES: dict[UnreadCause, str] = {
     "awaited": "Your twin is still reading {}.",
     "failed": "Your twin could not read everything in {}.",
@@ -29,16 +33,16 @@ def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource]) -> list[
 
 
 def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) -> Question:
-    """Build the question whether the twin knows all of its person's allergies, diets and access needs.
+    """Build the question whether the twin knows all of its person's hard limits.
 
     The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
     """
-    limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
+    limits = [entry for entry in profile.limits if not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
     lines = list(_explain_causes(sources))
-    lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
-    lines.append("Is that all? Until you answer, results about food or a place are provisional.")
+    lines.append(f"The limits that it knows: {known or 'none'}.")
+    lines.append(_IS_THAT_ALL)
     return Question(
         id=f"twin:limits:{sources[-1].since}",
         person=profile.person,

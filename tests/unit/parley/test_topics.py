@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.questions.understanding import describe_understanding
-from offline.text.topics import find_topics, find_topics_by_list, may_have_topic
+from offline.text.topics import find_topics, find_topics_by_list
 from tests.unit.matching.keyless import make_question
 from tests.unit.parley.questions import configure
 
@@ -57,23 +57,3 @@ def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
     lists = [{"name": name, "options": labels} for name, labels in listed.items()]
     found = find_topics_by_list(configure("Saturday", lists=lists).question)
     assert found == {"menu": ("food",), "afterwards": ("place",), "extra": ("food", "place")}
-
-
-@pytest.mark.parametrize(
-    ("question", "may_have"),
-    [
-        ("After the movie: Zizzi or Wagamama?", True),
-        ("On a budget: Zizzi or Wagamama?", True),
-        ("Who is up for it: Zizzi or Wagamama?", True),
-        ("Design team social: Zizzi or Wagamama?", True),
-        ("Wagamama or a movie?", True),
-        ("Which board game shall we play: Catan or Azul?", False),
-        ("Party playlist: jazz vs rock vs techno", False),
-        ("Next book club genre: sci-fi, romance or mystery?", False),
-        ("What shall we watch: Alien or Up?", False),
-        ("What's the best name for the cat: Zibbo or Zabbo?", False),
-        ("Who should be treasurer: Cleo or Dan?", False),
-    ],
-)
-def test_only_what_is_asked_for_rules_out_food_and_places(question: str, may_have: bool) -> None:
-    assert may_have_topic(configure(question).question) == may_have

@@ -21,6 +21,7 @@ from serving.projection.recounts import has_changed
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
+from tests.unit.wording import Containing
 
 SENTENCE = "Zqxprawns put me in hospital."
 
@@ -64,6 +65,12 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
     [question] = await (await group.world.twin("ana")).editor.list_questions()
     assert "in notes.md and other texts." in question.text
     assert "knows: Allergic to kiwi." in question.text
+
+
+async def test_the_question_lists_limits_of_time_and_money_too(group: Group) -> None:
+    await send(group.world, f"I can't do Mondays. I can't spend more than €40. {SENTENCE}")
+    [question] = await (await group.world.twin("ana")).editor.list_questions()
+    assert question.text == Containing("kiwi", "Monday", "40")
 
 
 def test_the_question_waits_while_other_text_is_being_read() -> None:
@@ -116,10 +123,10 @@ async def test_a_snapshot_keeps_the_question(group: Group) -> None:
     assert [source.file for source in restored.profile.unread_sources] == ["notes.md", None]
 
 
-async def test_a_room_about_food_closes_provisionally_and_only_the_author_learns_for_whom() -> None:
+async def test_a_room_closes_provisionally_and_only_the_author_learns_for_whom() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.", cy="I love pizza.")
     await import_unread(group, "zqxnotes.md")
-    room = await group.decide("Pizza", "Salad", topics=["food"])
+    room = await group.decide("Pizza", "Salad")
 
     own = await group.read(room, "ana")
     others = await group.read(room, "ben")
@@ -134,7 +141,7 @@ async def test_a_room_about_food_closes_provisionally_and_only_the_author_learns
 async def test_a_confirmation_recounts_an_open_room() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.")
     await import_unread(group, "notes.md")
-    room = await group.decide("Pizza", "Salad", topics=["food"], wait_for_people=True)
+    room = await group.decide("Pizza", "Salad", wait_for_people=True)
     await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
     assert history.current.result.provisional
@@ -143,6 +150,43 @@ async def test_a_confirmation_recounts_an_open_room() -> None:
     check = await group.twins["ana"].representative.preview_verdicts(history.build_question(history.current))
     assert has_changed(history.current.verdicts_by_person["ana"], check)
     assert not (await group.submit(room, ProfileChanged(person="ana"))).provisional
+
+
+@pytest.mark.parametrize(
+    ("voter", "vote", "stays"),
+    [
+        ("ana", {"scores": {"Pizza": 5}}, False),
+        ("ana", {"scores": {"Pizza": 2}}, False),
+        ("ana", {"scores": {"Salad": 3}}, True),
+        ("ana", {"option": "Salad"}, True),  # Code gives its rivals a neutral mark.
+        ("ben", {"scores": {"Pizza": 5}}, True),
+    ],
+)
+async def test_only_their_own_mark_on_the_winner_clears_it(
+    group: Group, voter: str, vote: dict[str, object], stays: bool
+) -> None:
+    await import_unread(group, "notes.md")
+    room = await group.decide("Pizza", "Salad", wait_for_people=True)
+    result = await group.vote(room, voter, **vote)
+    assert result.winner.label == "Pizza"
+    assert [pending.person for pending in result.pending if pending.kind == "unread"] == ["ana"] * stays
+
+
+async def test_a_mark_must_cover_the_winner_of_each_list(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    lists = [{"name": "dish", "options": ["Pizza", "Salad"]}, {"name": "game", "options": ["Chess", "Poker"]}]
+    room = await group.decide(lists=lists, wait_for_people=True)
+    await group.vote(room, "ben", scores={"Pizza": 5, "Chess": 5})
+    assert (await group.vote(room, "ana", scores={"Pizza": 5})).provisional
+    assert not (await group.vote(room, "ana", scores={"Pizza": 5, "Chess": 5})).provisional
+
+
+async def test_a_no_to_a_motion_is_a_mark_on_its_winner(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    room = await group.decide("Yes", "No", question="Should we show ads?", wait_for_people=True)
+    assert (await group.vote(room, "ben", scores={"Yes": 0})).provisional
+    result = await group.vote(room, "ana", scores={"Yes": 0})
+    assert (result.winner.label, result.provisional) == ("No", False)
 
 
 @pytest.mark.parametrize(

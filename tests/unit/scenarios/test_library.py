@@ -9,7 +9,6 @@ from zipfile import ZipFile
 
 import pytest
 
-from negotiation.poll.state import Poll
 from parley import Twin, decide
 from parley.events.imports import ItemImported
 from parley.events.twin import EntriesLinked
@@ -105,23 +104,37 @@ def test_a_message_that_was_not_understood_warns_too() -> None:
 
 
 @pytest.mark.parametrize(
-    ("question", "counts"),
+    ("question", "view"),
     [
-        ("Khachapuri or bobotie?", True),
-        ("Mum's birthday: Luigi's or Zum Adler?", True),
-        ("Shall we try Luigi's?", True),
-        ("Shall we do Wagamama?", True),
-        ("Shall we try bobotie?", True),
-        ("Should we show ads?", False),
-        ("Which logo: Fox or Owl?", False),
-        ("Which framework: Flutter or React Native?", False),
-        ("Which day: 2 June or 3 June?", False),
+        ("Which day: Saturday or Sunday?", "I love Saturday."),
+        ("Zizzi or Wagamama?", "I love Zizzi."),
+        ("Which logo: Fox or Owl?", "I love Fox."),
+        ("Should we show ads?", "I hate ads."),
+        ("Who does what: design (4 h), testing (2 h)?", "I am good at design. I can work at most 10 hours a week."),
     ],
 )
-def test_unread_text_counts_wherever_an_option_may_be_food_or_a_place(question: str, counts: bool) -> None:
-    with pytest.warns(UserWarning, match="confirm_limits"):
-        ana = Twin("Ana", "That sauce put me in hospital.")
-    assert Poll(decide(question, [ana]).history).get_twin_verdicts("ana").has_unread == counts
+def test_an_unread_sentence_makes_any_result_provisional_until_limits_are_confirmed(question: str, view: str) -> None:
+    twins = [Twin("Ana", "My daughter is with me on Saturdays."), Twin("Ben", view), Twin("Cleo", view)]
+    assert "**Provisional" in decide(question, twins).record
+    twins[0].confirm_limits()
+    assert "Provisional" not in decide(question, twins).record
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "I love Sunday, because my daughter is with me on Saturdays.",
+        "I love jazz (my daughter is with me on Saturdays).",
+        'I love jazz "I have my daughter on Saturdays".',
+        "I love Saturdays with the kids.",
+        "I hate missing my dialysis.",
+        "Likes: jazz, daughter on Saturdays",
+    ],
+)
+def test_a_sentence_that_is_read_only_in_part_is_unread(sentence: str) -> None:
+    ana = Twin("Ana", f"I love walks in the park.\n\n{sentence}")
+    assert (ana.unread, list_quotes(ana).count("I love walks in the park.")) == ([sentence], 1)
+    assert sentence in list_quotes(ana)
 
 
 def test_a_string_is_a_description_and_a_file_is_not(tmp_path: Path) -> None:
