@@ -53,11 +53,11 @@ async def _show_notices(member: BotMember) -> None:
                 _list_buttons(notice),
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )
-            if notice.kind == "settled":
-                card = _add_settled(card, notice)
             if notice.recommendation:
                 card = replace(card, blocks=await _describe_noticed(member, notice, notice.recommendation))
-            cards[f"{notice.id} {card.fingerprint}"] = card
+            # The key leaves out what becomes of a digest's decisions, so that its message is edited and stays.
+            words = Card([*card.blocks, *(Titled(each.title, each.text) for each in notice.settled)])
+            cards[f"{notice.id} {words.fingerprint}"] = _add_settled(card, notice) if notice.kind == "settled" else card
     await member.screen.show("notices", cards)
 
 
@@ -84,7 +84,7 @@ def _add_settled(card: Card, digest: NotificationOut) -> Card:
         for label, answer in _DOUBTS.items():
             if each.may_object or answer != "objected":
                 buttons[f"{number}: {label}"] = ("review", str(digest.id), answer, decisions[str(number)])
-    blocks = [Titled(f"{number}. {each.title}", each.text) for number, each in numbered]
+    blocks = [Titled(f"{number}. {each.title}", f"{each.fate}\n{each.text}".strip()) for number, each in numbered]
     return replace(card, blocks=[*card.blocks, *blocks], buttons=buttons)
 
 

@@ -7,6 +7,7 @@ from memory.notifications.inbox import Notification
 from negotiation.plan.challenges import find_obstacle
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address
+from parley.plan import Decision
 from parley.profile.decisions import Review
 from parley.records import Value
 from serving.notifications.plan_notices import date_digest
@@ -22,6 +23,7 @@ class SettledDecision(Value):
     has_room: bool = Field(description="False if its room was deleted. Otherwise that has the reasons, and any diff.")
     title: str
     text: str = Field(description="Its lines, unless the title says it all, and those that it has ended.")
+    fate: str = Field(description="What has become of it, in words.", examples=["It no longer holds."])
     answer: Review | None = Field(description="The person's latest, if they have given one.")
     may_object: bool = Field(description="Whether they can still challenge it.")
 
@@ -51,8 +53,18 @@ async def list_settled(
                     has_room=decision.has_room,
                     title=title,
                     text="\n".join([*lines, *ended]),
+                    fate=describe_fate(decision),
                     answer=choices[-1].event.decision.review if choices else None,
                     may_object=not find_obstacle(decision, person, digest.read_at, plans.clock.now()),
                 )
             )
     return listed
+
+
+def describe_fate(decision: Decision) -> str:
+    """Say whether a decision holds, is being challenged, has been ended in whole or in part, or is over."""
+    ended = [f"“{line.text}”" for line in decision.lines if line.state == "ended"]
+    if not decision.holding:
+        return "It no longer holds." if ended else "It is done, or has passed."
+    fate = "It is being challenged, and holds meanwhile" if decision.challenged_in else "It holds"
+    return f"{fate}, except for {' and '.join(ended)}" if ended else f"{fate}."

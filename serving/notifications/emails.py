@@ -57,7 +57,7 @@ def compose_notification(
     if len(subject) > _MAX_SUBJECT_LENGTH:
         subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
     if content.settled:
-        listed = [f"{each.title} ({each.project_title})\n{each.text}" for each in content.settled]
+        listed = [f"{each.title} ({each.project_title})\n{each.fate}\n{each.text}" for each in content.settled]
         content = replace(content, text="\n\n".join([*listed, content.text, _HOW_TO_REVIEW]))
     body = (_BODY + _FOOTER).format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
 

@@ -49,6 +49,7 @@ def test_what_twins_settle_comes_only_in_one_message_with_its_answers(club: Club
     be_told(ben, of_ben, "You have challenged it")
     wait_for(lambda: not see(ben, of_ben, "has settled").buttons, "all is answered")
     assert see(ben, of_ben, "has settled").id == digest.id
+    assert see(ben, of_ben, "It is being challenged").id == digest.id
 
     tap(ana, of_ana, "All fine")
     wait_for(lambda: not see(ana, of_ana, "has settled").buttons, "one tap has answered both")

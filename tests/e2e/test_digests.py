@@ -77,6 +77,7 @@ def test_one_digest_for_all_projects_is_all_that_he_gets(club: Settlers, mail: M
     assert club.list_digests("ben") == []
     text = read_text(mail.wait_for(address, "Your twin has settled: 2 small things"))
     assert all(words in text for words in ("We rename the folder.", "We rename the newsletter.", "Unsubscribe"))
+    assert text.count("It holds.") == 2
     subjects = [message["Subject"] for message in mail.messages if message["To"] == address]
     assert len([subject for subject in subjects if not subject.startswith(("Confirm", "Parley: A token"))]) == 1
     assert list_checked(club) == stores.read_events(club.server, club.cem, ChoiceMade) == []  # Silence teaches nothing.
@@ -136,6 +137,18 @@ def test_each_answer_counts_once_and_reaches_the_next_check_also_without_its_roo
     club["ana"].api.delete_room(folder)  # That takes its hit along.
     assert review(club, folder, "ask_me") == 204
     assert [each.answer for each in club.list_digests()[0].settled] == ["ask_me", "ask_me"]
+
+
+def test_a_digest_says_what_has_become_of_each_decision(club: Settlers) -> None:
+    def list_fates() -> list[str]:
+        notices = club["cem"].http.get(f"/people/{club.cem}/notifications").json()["notifications"]
+        return [each["fate"] for notice in notices for each in notice["settled"]]
+
+    _, logo, _ = map(club.settle, ("folder", "logo", "hall"))
+    club.await_digest()
+    challenge(club, logo)
+    club.adopt("Is the hall fine?", resolve("Back again", "The hall keeps its name.", ends=("We rename the hall.",)))
+    assert list_fates() == ["It holds.", "It is being challenged, and holds meanwhile.", "It no longer holds."]
 
 
 def test_two_objections_stop_the_twin_until_it_is_allowed_again(club: Settlers) -> None:

@@ -15,7 +15,7 @@ const RECEIPTS = {
 
 /** @param {Api.SettledDecision} decision @param {string} person The reader. */
 function renderSettled(decision, person) {
-  const { project: id, project_title, room_id: room, has_room, title, text, may_object } = decision;
+  const { project: id, project_title, room_id: room, has_room, title, text, fate, may_object } = decision;
   const answers = h("div", { "aria-live": "polite" });
   const object = may_object && button("Object", () => openChallenge(decision, person));
   /** @param {Api.ReviewIn["answer"]} answer */
@@ -38,6 +38,7 @@ function renderSettled(decision, person) {
     ".card.stack",
     { role: "group", "aria-label": title },
     h("div", h("small", project_title), h("h4", { dir: "auto" }, has_room ? linkRoom(room, title) : title)),
+    h("p", { dir: "auto" }, h("b", fate)),
     text.split("\n").map((line) => line && h("p", { dir: "auto" }, line)),
     answers,
   );
