@@ -2,6 +2,7 @@
 
 import { Problem, del, get, post, put, token } from "../lib/api.js";
 import { navigate, randomId } from "../lib/dom.js";
+import { dropAllDrafts } from "../lib/drafts.js";
 import { toast } from "../lib/widgets.js";
 import { slugify } from "../lib/format.js";
 import { turnOffPush } from "../notifications/push.js";
@@ -76,6 +77,7 @@ export async function createPerson(me, name) {
 
 /** @param {{ next?: string }} options */
 export async function signOut({ next = "#/" } = {}) {
+  dropAllDrafts();
   await turnOffPush();
   token.drop();
   if ((await get("/server")).auth.has_session) await del("/auth/session");

@@ -4,12 +4,13 @@ import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
 import { fill, findOne, h, navigate } from "../lib/dom.js";
+import { renameDraft } from "../lib/drafts.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { scheduleOffer } from "../notifications/reach.js";
 import { finishJoining } from "../privacy/choice.js";
 import { createBallot, describeSending } from "../room/ballot.js";
 import { renderProposal } from "../room/proposal.js";
-import { AGREEMENT_IS_COUNTED, renderObjectionFields, sendObjection } from "../room/response.js";
+import { AGREEMENT_IS_COUNTED, nameObjection, renderObjectionFields, sendObjection } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
 import { renderTitle } from "../room/title.js";
 import { renderWaiting } from "./waiting.js";
@@ -96,8 +97,17 @@ function renderJoinForm(me, token, invitation) {
   const proposed = h(".stack", { role: "region", "aria-label": "Proposal" });
   const terms = h("small", AGREEMENT_IS_COUNTED);
   const objection = h(".stack");
+  let { uid } = me;
+  const nameOwnDraft = () => nameObjection(invitation.room ?? "", uid);
+  const stopObjection = () => {
+    fill(objection);
+    labelButtons();
+    object.focus();
+  };
+  const showObjection = () =>
+    fill(objection, renderObjectionFields(nameOwnDraft()), actions(quietButton("Never mind", stopObjection)));
   const startObjection = () => {
-    findOne(fill(objection, renderObjectionFields(invitation.room ?? "")), "textarea").focus();
+    findOne(showObjection(), "textarea").focus();
     labelButtons();
   };
   const object = button("Object", startObjection);
@@ -118,6 +128,12 @@ function renderJoinForm(me, token, invitation) {
     proposal = current.proposal;
     fill(proposed, proposal && card && [h("p.kicker", card.title), renderProposal(card, proposal)]);
     ballot.show({ sections, notice, secret }, timezone ?? getTimezone());
+    labelButtons();
+  };
+  /** The options may have been edited, or the proposal revised. @param {import("../lib/api.js").Problem} error @returns {Promise<never>} */
+  const showLatest = async (error) => {
+    if (error.status === 409) show(await loadInvitation(me, token, invitation.room));
+    throw error;
   };
   /** @param {string} name */
   const register = async (name) =>
@@ -128,7 +144,6 @@ function renderJoinForm(me, token, invitation) {
     ({ room_id, progress }) => room_id !== invitation.room && progress === "invited",
   );
   const showMore = () => navigate(path`#/join/${token}`);
-  let { uid } = me;
   /** @returns {{ agree?: string, objects?: boolean, vote?: Api.VoteIn }} */
   const readAnswer = () => {
     if (proposal) return isAgreeing() ? { agree: proposal.id } : { objects: true };
@@ -137,19 +152,23 @@ function renderJoinForm(me, token, invitation) {
   /** @param {Fields} data */
   const join = async (data) => {
     const { agree, objects, vote } = readAnswer();
-    uid ||= await register(data.get("name"));
+    if (!uid) {
+      const unnamed = nameOwnDraft();
+      uid = await register(data.get("name"));
+      renameDraft(unnamed, nameOwnDraft());
+      if (objects) showObjection();
+    }
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
       body: { token, room: invitation.room, vote, agree },
-    }).catch(async (error) => {
-      // The options may have been edited, or the proposal revised.
-      if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room));
-      throw error;
-    });
+    }).catch(vote || agree ? showLatest : null);
     if (!me.uid) scheduleOffer();
+    if (joined.role === "waiting" && objects)
+      toast("Your objection is not sent. Tap Object again once the organiser has let you in.", "bad");
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
-    if (objects && invitation.room && proposal) await sendObjection(invitation.room, uid, proposal.id, data);
+    if (objects && invitation.room && proposal)
+      await sendObjection(invitation.room, uid, proposal.id, data).catch(showLatest);
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The question closed before your answer arrived, so it was not counted.", "bad");

@@ -16,6 +16,7 @@ import { renderPushSettings } from "./reach.js";
 
 const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
+const TAKES_NO_ANSWER = "This takes no more answers. The question shows where it stands.";
 /** The kinds of notification that only say that a question waits. */
 const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
@@ -134,12 +135,16 @@ async function loadProposed(me, notifications) {
 function renderProposed(me, room) {
   const { room_id, title, debate } = room;
   const { card } = debate;
+  // It also follows an answer that has failed, so only the server can say what has arrived.
   const reload = async () => {
-    fill(response, h("p.answered", { role: "status" }, "You have answered."));
-    const [latest] = await Promise.all([loadRoom(me, room_id), markRead(me, { room_id })]);
+    const latest = await loadRoom(me, room_id);
     const [unanswered] = keepUnanswered([latest]);
-    if (unanswered) element.replaceWith(renderProposed(me, unanswered));
-    refreshBadge();
+    if (unanswered) {
+      if (unanswered.debate.proposal.id !== debate.proposal.id) element.replaceWith(renderProposed(me, unanswered));
+      return;
+    }
+    fill(response, h("p.answered", { role: "status" }, latest.debate?.card?.receipt || TAKES_NO_ANSWER));
+    markRead(me, { room_id }).then(refreshBadge);
   };
   const response = h(".stack", renderResponse(room, me.uid, reload));
   const element = h(

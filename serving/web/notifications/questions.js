@@ -3,6 +3,7 @@
 import { textBox } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
+import { dropDraft, keepDraft, nameDraft } from "../lib/drafts.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, checkbox, field, form, openDialog, toast } from "../lib/widgets.js";
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
@@ -31,9 +32,11 @@ function writeHeading({ kind }) {
  */
 export function renderQuestion(question, onAnswered, room) {
   const { id, person, kind, title } = question;
+  const draft = nameDraft(person, "answer", id);
   /** @type {Send} */
   const send = async (answer) => {
     const { room_id } = await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
+    dropDraft(draft);
     await finish(room_id ? "The group is asked again, without your name or your reason." : "Answer submitted.");
     if (room_id) navigate(path`#/rooms/${room_id}`);
   };
@@ -45,7 +48,7 @@ export function renderQuestion(question, onAnswered, room) {
   const renderBody = () => {
     if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
-    if (kind === "private") return renderPrivateQuestion(question, send);
+    if (kind === "private") return renderPrivateQuestion(question, draft, send);
     return renderAnswers(question, send, room);
   };
   const href = question.room ? path`#/rooms/${question.room}` : "#/profile/sources";
@@ -73,9 +76,9 @@ function describeAsked({ poll, config }, id) {
 
 /**
  * A question of the mediator: one that asks for permission to say a `sentence`, or any other.
- * @param {Api.Question} question @param {Send} send
+ * @param {Api.Question} question @param {string} draft @param {Send} send
  */
-function renderPrivateQuestion({ text, sentence, answers }, send) {
+function renderPrivateQuestion({ text, sentence, answers }, draft, send) {
   const asked = h("p", { dir: "auto" }, text);
   /** @param {string} answer */
   const renderButton = (answer) => button(answer, () => send({ answer }));
@@ -83,14 +86,17 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
   if (sentence) {
     const [tellThem, ...refusals] = answers;
     const tell = () => send(box.value === sentence ? { answer: tellThem } : { answer: box.value, tell_group: true });
-    const words = field("The others would read, under your name:", box);
+    const words = keepDraft(draft, field("The others would read, under your name:", box));
     return [asked, form(tell, words, actions(h("button.primary", tellThem), refusals.map(renderButton)))];
   }
 
   const inWords = form(
     (data) => send({ answer: box.value, tell_group: data.has("tell_group") }),
-    field("Your answer", box),
-    actions(h("button", "Send"), checkbox("Tell the group", { name: "tell_group" })),
+    keepDraft(
+      draft,
+      field("Your answer", box),
+      actions(h("button", "Send"), checkbox("Tell the group", { name: "tell_group" })),
+    ),
   );
   return [
     asked,

@@ -3,6 +3,7 @@
 import { textBox } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
+import { dropDraft, keepDraft, nameDraft } from "../lib/drafts.js";
 import { button, checkbox, field, openFormDialog, submitButton, tag } from "../lib/widgets.js";
 import { linkRoom } from "./lines.js";
 
@@ -26,13 +27,15 @@ export function renderChallenge(decision, person) {
 
 /** @param {{ project: string, room_id: string }} decision @param {string} person The reader. */
 export function openChallenge({ project: id, room_id: room }, person) {
+  const draft = nameDraft(person, "challenge", room);
   /** @param {Fields} data */
   const send = async (data) => {
     const body = { text: data.get("text"), private: data.has("private"), veto: data.has("veto"), person };
     const { room_id } = await post("/projects/{id}/decisions/{room}/challenge", { id, room, body });
+    dropDraft(draft);
     navigate(path`#/rooms/${room_id}`);
   };
-  openFormDialog("Challenge this decision", send, renderFields(), submitButton("Send my challenge"));
+  openFormDialog("Challenge this decision", send, keepDraft(draft, renderFields()), submitButton("Send my challenge"));
 }
 
 function renderFields() {

@@ -3,6 +3,7 @@
 import { textBox } from "../conversation/conversation.js";
 import { path, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
+import { dropDraft, keepDraft, nameDraft } from "../lib/drafts.js";
 import {
   actions,
   button,
@@ -62,15 +63,19 @@ async function statePosition({ room_id: id, me }, body) {
   announceChange();
 }
 
-/** @param {Room} state @param {Fields} data */
-const sendPosition = (state, data) => statePosition(state, { text: data.get("text"), private: data.has("private") });
+/** @param {Room} state @param {string} draft @param {Fields} data */
+async function sendPosition(state, draft, data) {
+  await statePosition(state, { text: data.get("text"), private: data.has("private") });
+  dropDraft(draft);
+}
 
 /** @param {Room} state @param {string} guess What they can edit or type over. */
 function openPositionDialog(state, guess = "") {
+  const draft = nameDraft(state.me.uid, guess ? "guess" : "position", state.room_id);
   const box = textBox(guess, { rows: 6 });
-  box.addEventListener("focus", () => box.select(), { once: true });
-  const fields = [renderPositionFields(box), guess && h("small", GUESS_STAYS)];
-  openFormDialog("Your position", (data) => sendPosition(state, data), fields, submitButton("Send my words"));
+  box.addEventListener("focus", () => box.value === guess && box.select(), { once: true });
+  const fields = [renderPositionFields(draft, box), guess && h("small", GUESS_STAYS)];
+  openFormDialog("Your position", (data) => sendPosition(state, draft, data), fields, submitButton("Send my words"));
 }
 
 /**
@@ -97,10 +102,11 @@ export function renderOwnGuess(state, { text, sure }) {
  * @param {Room} first
  */
 export function createInvitation(first) {
+  const draft = nameDraft(first.me.uid, "view", first.room_id);
   const box = textBox();
   /** @param {Fields} data */
   const send = async (data) => {
-    await sendPosition(first, data);
+    await sendPosition(first, draft, data);
     box.value = "";
     element.hidden = true;
   };
@@ -108,7 +114,7 @@ export function createInvitation(first) {
     ".card.stack.own-view",
     { role: "group", "aria-label": "Say what you think" },
     h("p", "Your twin has posted nothing on this."),
-    form(send, renderPositionFields(box), actions(h("button", "Send my words"))),
+    form(send, renderPositionFields(draft, box), actions(h("button", "Send my words"))),
   );
   /** @param {Room} state */
   const update = ({ status, you }) => {
@@ -118,13 +124,14 @@ export function createInvitation(first) {
   return { element, update };
 }
 
-/** @param {HTMLElement} box */
-function renderPositionFields(box) {
+/** @param {string} draft @param {HTMLElement} box */
+function renderPositionFields(draft, box) {
   const hint = h("small", "These words go to the mediator, an AI, and not to the group.");
-  return [
+  return keepDraft(
+    draft,
     field("What do you think, and why?", box, STATED),
     checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),
-  ];
+  );
 }
 
 /** @param {Room} state @param {OwnPart} own */

@@ -3,6 +3,7 @@
 import { textBox } from "../conversation/conversation.js";
 import { put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { dropDraft, keepDraft, nameDraft } from "../lib/drafts.js";
 import {
   actions,
   button,
@@ -17,9 +18,6 @@ import {
 import { renderDelegation } from "./ballot.js";
 
 export const AGREEMENT_IS_COUNTED = "The group sees how many agree.";
-
-/** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */
-const drafts = new Map();
 
 /**
  * @template {Api.RoomState} State
@@ -42,13 +40,13 @@ export function renderResponse({ room_id: id, debate: { proposal, card, you }, c
   };
   const object = () => {
     /** @param {Fields} data */
-    const send = (data) => sendObjection(id, uid, proposal.id, data).then(reload);
+    const send = (data) => sendObjection(id, uid, proposal.id, data).finally(reload);
     // A draft that the twin has not posted may quote what its person keeps to themselves.
     const isPrivate = Boolean(you.objection) && !conversation.some(({ text }) => text === you.objection);
     openFormDialog(
       "Object",
       send,
-      renderObjectionFields(id, you.objection, isPrivate),
+      renderObjectionFields(nameObjection(id, uid), you.objection, isPrivate),
       submitButton("Send my objection"),
     );
   };
@@ -82,13 +80,17 @@ export function renderLateAgreement({ room_id: id, me, may_reopen, debate }, rel
   return actions(button("Agree", agree), h("small", "That reopens the question. It is adopted once all have agreed."));
 }
 
-/** @param {string} room @param {string} suggested What the reader's twin would write. @param {boolean} isPrivate */
-export function renderObjectionFields(room, suggested = "", isPrivate = false) {
-  const box = textBox(drafts.get(room) ?? suggested, { rows: 4, oninput: () => drafts.set(room, box.value) });
+/** The name of its draft, which outlasts a revision. @param {string} room @param {string} uid */
+export const nameObjection = (room, uid) => nameDraft(uid, "objection", room);
+
+/** @param {string} draft @param {string} suggested What the reader's twin would write. @param {boolean} isPrivate */
+export function renderObjectionFields(draft, suggested = "", isPrivate = false) {
+  const box = textBox(suggested, { rows: 4 });
   /** @param {string} name @param {string} label @param {string} hint */
   const tick = (name, label, hint, checked = false) =>
     checkbox(h("span", label, " ", h("small", hint)), { name, checked });
-  return [
+  return keepDraft(
+    draft,
     field("What should change?", box, "The group sees it with your name, unless you tick “Only to the mediator”."),
     tick("private", "Only to the mediator", "These words go to the mediator, an AI, and not to the group.", isPrivate),
     tick(
@@ -96,13 +98,13 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
       "Not possible for me",
       "Nothing is adopted until you agree or leave it to your twin. The others see that somebody said this, and may guess who.",
     ),
-  ];
+  );
 }
 
 /** @param {string} id The room's. @param {string} uid @param {string} proposal The ID of what they read. @param {Fields} data */
 export async function sendObjection(id, uid, proposal, data) {
   const body = { proposal, text: data.get("text"), private: data.has("private"), veto: data.has("veto") };
   await put("/rooms/{id}/objections/{uid}", { id, uid, body });
-  drafts.delete(id);
+  dropDraft(nameObjection(id, uid));
   toast("You have objected.");
 }

@@ -124,7 +124,7 @@ def test_a_whole_negotiation_on_a_phone(
     tab.type("What should change?", "Deleting needs a deadline.")
     tab.check_layout("objection")
     tab.press("Send my objection")
-    expect(card).to_contain_text("You have answered.")  # It stays, so that no other card moves under the finger.
+    expect(card).to_contain_text("You have objected.")  # It stays, so that no other card moves under the finger.
     expect(card.get_by_role("button", name="Agree")).to_have_count(0)
 
     tab.continue_as(ana, f"rooms/{room}")
@@ -179,6 +179,12 @@ def test_people_confirm_replace_or_withdraw_their_twins_guesses(
     dialog = tab.page.get_by_role("dialog")
     expect(dialog.get_by_role("textbox")).to_have_value(guesses["Ben"])
     dialog.get_by_role("textbox").fill("A check is fine, but only after sign-up.")
+    dialog.get_by_role("checkbox").check()
+    tab.press("Close", dialog)
+    tab.press("Put it in my words")
+    expect(dialog.get_by_role("textbox")).to_have_value("A check is fine, but only after sign-up.")
+    expect(dialog.get_by_role("checkbox")).to_be_checked()
+    dialog.get_by_role("checkbox").uncheck()
     tab.check_layout("correction")
     tab.press("Send my words", dialog)
     expect(log.get_by_role("article").last).to_contain_text("A check is fine, but only after sign-up.")
@@ -220,6 +226,9 @@ def test_whoever_is_unheard_is_invited_and_a_later_pass_shows_its_step(
 
     tab.type("What do you think, and why?", "Karaoke is too loud.")
     invitation.get_by_role("checkbox", name="Only to the mediator").check()
+    tab.page.reload()
+    expect(invitation.get_by_role("textbox")).to_have_value("Karaoke is too loud.")
+    expect(invitation.get_by_role("checkbox")).to_be_checked()
     tab.press("Send my words")
     expect(invitation).to_be_hidden()
     expect(tab.page.get_by_label("Your comment")).to_be_visible()
@@ -353,7 +362,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     tab.check_layout("objection-holds")
     heading = tab.page.get_by_role("heading", name="Inbox").element_handle()
     tab.press("Agree")
-    expect(card).to_contain_text("You have answered.")
+    expect(card).to_contain_text("You have agreed.")
     assert heading.evaluate("heading => heading.isConnected"), "the rest of the inbox stays usable"
 
     client.api.agree(room, ana, proposal=client.room(room)["debate"]["proposal"]["id"])
@@ -389,6 +398,9 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     tab.continue_as(gil, f"rooms/{room}")
     tab.type("Your answer", "Anything Japanese.")
     tab.page.get_by_role("checkbox", name="Tell the group").check()
+    tab.page.reload()
+    expect(tab.page.get_by_label("Your answer")).to_have_value("Anything Japanese.")
+    expect(tab.page.get_by_role("checkbox", name="Tell the group")).to_be_checked()
     tab.check_layout("private-question")
     llm.play(Scenario(answers={"MediatorText": "no proposal"}))
     tab.press("Propose now")
@@ -467,6 +479,105 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     tab.check_layout("link-objection")
     tab.press("Send my objection")
     expect(tab.page.get_by_role("log")).to_contain_text("Is the oven fixed?")
+
+
+def open_dinner(client: ApiClient, llm: ScriptedEndpoint, project: str, **terms: object) -> tuple[str, list[str]]:
+    """Return a room in which pizza is proposed, until `revise_dinner`, and its people."""
+    llm.play(Scenario(moves=[Move("Pizza at Luigi's"), Move("Sushi at Kyoto", when="oven is broken")]))
+    people = client.create_group(project, {"hedy": {}, "ivo": {}})
+    room = client.decide(project, "Dinner: pizza or sushi?", people, mode="debate", wait_for_people=True, **terms)
+    return room["room_id"], people
+
+
+def revise_dinner(client: ApiClient, room: str, person: str) -> None:
+    client.api.object_to_proposal(room, person, text="The oven is broken.")
+    client.api.request_pass(room)
+    wait_for(lambda: client.room(room)["debate"]["proposal"]["headline"] == "Sushi at Kyoto", "it is revised")
+
+
+def write_private_veto(tab: Tab) -> None:
+    tab.press("Object")
+    tab.type("What should change?", "I cannot afford it.")
+    form = tab.page.locator("form").filter(has_text="What should change?")
+    form.get_by_role("checkbox", name="Only to the mediator").check()
+    form.get_by_role("checkbox", name="Not possible for me").check()
+
+
+def expect_draft(tab: Tab, text: str, ticks: int) -> None:
+    expect(tab.page.get_by_label("What should change?")).to_have_value(text)
+    expect(tab.page.get_by_role("checkbox", checked=True)).to_have_count(ticks)
+
+
+@pytest.mark.core
+def test_an_objection_keeps_its_ticks_until_it_is_sent_and_only_for_its_writer(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    room, (hedy, ivo) = open_dinner(client, llm, "page-draft")
+    tab.open_as(hedy, f"{server.url}/#/rooms/{room}")
+    write_private_veto(tab)
+    revise_dinner(client, room, ivo)
+    expect(tab.page.locator(".record .headline")).to_have_text("Sushi at Kyoto")
+    tab.press("Close", tab.page.get_by_role("dialog"))
+    tab.press("Object")
+    expect_draft(tab, "I cannot afford it.", ticks=2)
+
+    tab.continue_as(ivo, f"rooms/{room}")
+    tab.press("Object")
+    expect_draft(tab, "", ticks=0)
+
+    tab.continue_as(hedy, f"rooms/{room}")
+    tab.press("Object")
+    expect_draft(tab, "I cannot afford it.", ticks=2)
+    tab.press("Send my objection")
+    expect(tab.record).to_contain_text("nothing is adopted")
+    assert "afford" not in str(client.room(room)["conversation"])
+    assert "afford" not in tab.page.evaluate("JSON.stringify(sessionStorage)")
+
+
+def test_a_guest_keeps_their_objection_if_a_revision_overtakes_it(
+    client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    room, (_, ivo) = open_dinner(client, llm, "page-overtaken", expected=4, admits_guests=True)
+    tab.page.goto(client.api.create_link("page-overtaken", room=room).url)
+    write_private_veto(tab)
+    tab.type("What is your name?", "Kasimir")
+    revise_dinner(client, room, ivo)
+    tab.press("Send my objection")
+    expect(tab.page.get_by_role("region", name="Proposal")).to_contain_text("Sushi at Kyoto")
+    assert "409" in tab.errors.pop()
+    expect_draft(tab, "I cannot afford it.", ticks=2)
+    tab.check_layout("link-revised")
+
+    tab.press("Never mind")
+    expect(tab.page.get_by_role("button", name="Agree")).to_be_visible()
+    tab.press("Object")
+    expect_draft(tab, "I cannot afford it.", ticks=2)
+    tab.press("Send my objection")
+    expect(tab.record).to_contain_text("You said “Not possible for me”")
+    assert "afford" not in str(client.room(room)["conversation"])
+
+
+def test_the_inbox_confirms_no_answer_that_did_not_arrive(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    _, (_, ivo) = open_dinner(client, llm, "page-offline")
+    client.wait_for_notification(ivo, "Pizza at Luigi's")
+    tab.open_as(ivo, f"{server.url}/#/inbox")
+    card = tab.page.get_by_role("group", name="Proposal:")
+    expect(card).to_be_visible()
+
+    for lost in ("**/rooms/**", "**/agreements/**"):
+        tab.page.route(lost, lambda route: route.abort())
+        with tab.page.expect_request("**/details*"):
+            tab.press("Agree", card)
+        expect(card.locator("[aria-busy]")).to_have_count(0)
+        expect(card.get_by_role("button")).to_have_text(["Agree", "Object", "Leave it to my twin"])
+        expect(card.get_by_role("status")).to_have_count(0)
+        tab.page.unroute(lost)
+
+    tab.press("Agree", card)
+    expect(card.get_by_role("status")).to_have_text("You have agreed.")
+    tab.errors[:] = [error for error in tab.errors if "ERR_FAILED" not in error]
 
 
 def test_a_late_member_has_a_seat_before_they_choose(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -35,6 +35,15 @@ def test_the_inbox_shows_a_digest_in_full_with_three_answers(
 
         tab.press("Object", hall)
         tab.type("What should change?", "I liked the old name.")
+        tab.page.get_by_label("Not possible for me").check()
+        tab.page.reload()
+        tab.press("Object", hall)
+        expect(tab.page.get_by_label("What should change?")).to_have_value("I liked the old name.")
+        expect(tab.page.get_by_role("dialog").get_by_role("checkbox", checked=True)).to_have_count(2)
         tab.press("Send my challenge")
         tab.expect_text("Keep it as it is")
         assert [each.answer for each in club.list_digests()[0].settled] == ["agreed", "ask_me", "objected"]
+
+        tab.continue_as(club.cem, "inbox")
+        expect(hall).to_contain_text("It is being challenged")
+        expect(folder).to_contain_text("It holds.")
