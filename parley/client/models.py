@@ -2719,6 +2719,8 @@ class SettledDecision(Model):
     title: str
     text: str
     """Its lines, unless the title says it all, and those that it has ended."""
+    fate: str
+    """What has become of it, in words."""
     answer: Literal["agreed", "ask_me", "objected"] | None
     """The person's latest, if they have given one."""
     may_object: bool
