@@ -20,9 +20,10 @@ from memory.stored_format import FOLDED
 from negotiation.room_state.state import RoomHistory
 from parley import Twin
 from parley.clock import FixedClock
+from parley.events.project import NoteAdded
 from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import TimeBooked
-from parley.journal import select
+from parley.journal import select, select_events
 from parley.settings import REPOSITORY
 from parley.testing import ScriptedEndpoint
 from parley.testing.server import RunningServer, running_server
@@ -170,6 +171,38 @@ async def test_a_summary_of_0_6_0_keeps_its_latest_closing(postgres_folder: Path
     assert counted.event.summary.closing is None
     assert closed.event.summary.closing.is_tied
     assert listed.closing == closed.event.summary.closing
+
+
+async def test_a_budget_of_0_7_0_stays_for_each_decision_and_a_planners_decision_is_known(
+    postgres_folder: Path,
+) -> None:
+    release = read_release(SAVED["0.7.0"])
+    samples = {event["kind"]: event for event in release.events}
+    note = samples["note_added"]
+    texts = {"group": "Budget: at most 90 in total", "month": "Budget: at most 90 per month", None: "At most €90."}
+    notes = [note | {"text": text, "value": {"limit": {"amount": 90, "per": per}}} for per, text in texts.items()]
+    *events, adopted = place_samples([samples["opened"], *notes, samples["plan_amended"]])
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as database:
+        conninfo = database.build_conninfo(server)
+        store_old_events(conninfo, release.migrations, [*events, adopted | {"key": "adopted:r1"}])
+        with psycopg.connect(conninfo) as connection:
+            connection.execute(
+                "INSERT INTO room (stream, project, proposal, opened_at, status, stage, stage_at, input_version,"
+                " evidence_id, evidence_at, asked, transaction_id) VALUES ('room/r1', 'p', 'q', now(), 'closed',"
+                """ 'completed', now(), 1, gen_random_uuid(), now(), '{"has_planner": true}', 't')"""
+            )
+        async with Postgres(conninfo) as postgres:
+            journal = PostgresJournal(postgres, FixedClock(AT))
+            budgets = select_events(await journal.read("project/p"), NoteAdded)
+            [decision] = (await journal.read_ledger("p")).read(AT).decisions
+
+    assert [(budget.text, budget.value.counted_period) for budget in budgets] == [
+        ("Budget: at most 90 for each decision", "decision"),
+        ("Budget: at most 90 per month", "month"),
+        ("At most €90.", "decision"),
+    ]
+    assert decision.has_planner
 
 
 @opens_a_state
