@@ -205,6 +205,7 @@ FROM last_messages(%(person)s, %(session_id)s, %(last)s, %(offset)s) c,
 ORDER BY e.version DESC;
 
 -- The IDs of those rooms and project messages that had words withdrawn, each with the version of its last withdrawal.
+-- Then those of the `citing` answers and recommendations that may repeat what was taken back in another way.
 -- name: last_withdrawals
 SELECT substr(stream, length('room/') + 1), max(version) FROM event
 WHERE stream = ANY(ARRAY(SELECT 'room/' || unnest(%(rooms)s::text[])))
@@ -214,7 +215,11 @@ UNION ALL
 SELECT given.id::text, withdrawal.version
 FROM unnest(%(texts)s::uuid[]) AS given (id),
      LATERAL (SELECT stream FROM event WHERE id = given.id LIMIT 1) post,
-     LATERAL (SELECT version FROM event WHERE stream = post.stream AND key = 'withdrawn:' || given.id LIMIT 1) withdrawal;
+     LATERAL (SELECT version FROM event WHERE stream = post.stream AND key = 'withdrawn:' || given.id LIMIT 1) withdrawal
+UNION ALL
+SELECT given.id::text, e.version
+FROM unnest(%(citing)s::uuid[]) AS given (id), LATERAL (SELECT * FROM event WHERE id = given.id LIMIT 1) e
+WHERE cites_taken_back(e);
 
 -- name: last_turn
 SELECT coalesce(max(turn), 0),
@@ -289,8 +294,8 @@ ORDER BY e.version DESC;
 
 -- name: recommendation
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event
-WHERE kind = 'recommended' AND key = %(key)s AND NOT cites_withdrawn(payload, refs);
+FROM event e
+WHERE kind = 'recommended' AND key = %(key)s AND NOT cites_taken_back(e);
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 
@@ -608,10 +613,12 @@ DELETE FROM invitation WHERE project = %(id)s;
 INSERT INTO invitation (project, person, invited_by, transaction_id)
 SELECT %(id)s, person, %(by)s, %(transaction_id)s FROM unnest(%(invited)s::text[]) AS person;
 
+-- Being in a project's group chat is an invitation, except for somebody who was removed.
 -- name: may_join_project
 SELECT EXISTS (SELECT FROM project_member WHERE project = %(id)s AND person = %(person)s)
     OR EXISTS (SELECT FROM invitation WHERE project = %(id)s AND person = %(person)s)
-    OR EXISTS (SELECT FROM invitation_link WHERE id = %(link)s AND secret IS NOT NULL);
+    OR EXISTS (SELECT FROM invitation_link WHERE id = %(link)s AND secret IS NOT NULL)
+    OR %(link)s ^@ 'group on ' AND NOT EXISTS (SELECT FROM removal WHERE project = %(id)s AND person = %(person)s);
 
 -- name: drop_invitation
 DELETE FROM invitation WHERE project = %(id)s AND person = %(person)s;
@@ -633,9 +640,9 @@ ON CONFLICT DO NOTHING;
 -- name: leave_project
 DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 
--- name: bar_from_chat
-UPDATE bot_group g SET removed = array_append(removed, mark_of(chat_user)) FROM bot_account a
-WHERE a.service = g.service AND project = %(id)s AND person = %(person)s AND mark_of(chat_user) <> ALL(removed);
+-- name: bar_person
+INSERT INTO removal (project, person, transaction_id)
+SELECT id, uid, %(transaction_id)s FROM project, person WHERE id = %(id)s AND uid = %(person)s ON CONFLICT DO NOTHING;
 
 -- name: leave_as_guest
 WITH requests AS (DELETE FROM seat_request WHERE project = %(id)s AND person = %(person)s AND NOT is_declined)

@@ -30,6 +30,7 @@ class GroupQuestion(Value):
     ends: tuple[str, ...] = Field(default=(), description="The IDs of the lines of the plan that it would change.")
     is_post: bool = Field(default=False, description="If true, `question` is for POST /projects/{id}/messages.")
     readers: tuple[str, ...] = Field(default=(), description="If it has names, `question` is for their twins.")
+    people: dict[str, str] = Field(default={}, description="The names of `readers`, by UID.")
     approval: str = Field(
         default="", description="The chat message that sends this question to `readers`, if it is the next one."
     )

@@ -58,7 +58,10 @@ class Adviser:
         profile = select_for_question(await self._load_profile(), question, occasions)
         twin_verdicts = await self._judge.check(profile, question, DraftToJudge(options=tuple(options)))
         return RecommendationRecord(
-            request=request, advice=_rank(request, question, twin_verdicts), importing=reading.is_running
+            request=request,
+            advice=_rank(request, question, twin_verdicts),
+            importing=reading.is_running,
+            read=tuple(note.source for note in request.notes),
         )
 
     async def suggest(self, request: RecommendationRequest) -> Suggestions:

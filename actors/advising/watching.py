@@ -284,4 +284,6 @@ def _build_record(
         draft=GroupQuestion(project=request.project, question=notice.draft.strip(), ends=ends, is_post=is_post),
         read_until=request.read_until,
         lines=sorted({*ends, *(item.id for item in cited if isinstance(item, PlanLine))}),
+        read=tuple(news.id for news in request.news),
+        people=tuple(request.plan.names),
     )

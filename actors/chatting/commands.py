@@ -251,6 +251,7 @@ class CommandRunner:
         `similar` holds cosines with the topic, by sentence fingerprint.
         """
         recent = self._find_recent()
+        shareable = recent | self.fold.find_withdrawn()
         forgets = self.command.action == "forget"
         later: set[str] = set()
         if forgets:  # In "Forget my diet. I am vegan now", the new entry is no target.
@@ -261,7 +262,7 @@ class CommandRunner:
             CommandTarget(entry.id, self._name_entry(entry), locate_entry(entry, sources, sentences.keys()), entry)
             for entry in reversed(entries)
             if entry.id not in later
-            and (self.command.action != "share" or entry.audience != "group" or entry.id in recent)
+            and (self.command.action != "share" or entry.audience != "group" or entry.id in shareable)
         ]
         if forgets:
             targets += [

@@ -89,6 +89,7 @@ class SharedContext:
                 written_at = _find_writing_time(text.stored)
                 day = written_at and written_at.astimezone(load_zone(policy.whole.timezone)).date()
                 paragraphs = [replace(post, said_on=day) for post in _split_posts(text.stored)]
+                paragraphs = [post for post in paragraphs if post.id not in policy.withdrawn]
                 posts += [post for post in paragraphs if remove_withheld(post.text, withheld) == post.text]
 
             if len(posts) >= _MAX_POSTS or len(found) < limit:

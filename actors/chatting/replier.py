@@ -180,5 +180,9 @@ class Replier:
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         widest = _find_widest_policy(policies, answer.evidence)
         asker = None if is_planner_id(sent.sender) else sent.sender
-        await self._log.record_briefing(widest.project, said, asker, program=sent.program, question=sent.content)
-        return answer, changes
+        ids = [source.id for source in said]
+        shared = set(ids).difference(entry.id for entry in widest.list_sayable())
+        await self._log.record_briefing(
+            widest.project, said, asker, program=sent.program, question=sent.content, shared=shared
+        )
+        return replace(answer, read=(*answer.read, *ids)), changes  # The session's later answers may repeat them.

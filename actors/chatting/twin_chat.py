@@ -615,7 +615,7 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
     quoted_rooms = dict(reply.quoted_rooms)
     if reply.text or reply.receipts:
         for turn in select(found.turns, MessageAnswered):
-            read += turn.event.answer.read
+            read += sorted(turn.event.answer.source_ids)
             quoted_rooms |= turn.event.answer.quoted_rooms
 
     return Answer(

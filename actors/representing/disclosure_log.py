@@ -10,7 +10,7 @@ from parley.errors import VoteError
 from parley.events.twin import Disclosed
 from parley.identity import derive_id, twin_address
 from parley.journal import NewEvent, select_events
-from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Source
+from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Reach, Source
 from parley.rooms.question import RoomQuestion
 
 
@@ -44,10 +44,15 @@ class DisclosureLog:
         confidential.update(known.evidence_id for known in policy.profile.busy)
         record = replace(self._start_record(question), named=sorted(named), noted=sorted(named & confidential))
         await self._append(record)
+        await self._require_allowed(record)
 
+    async def _require_allowed(self, record: DisclosureRecord) -> None:
+        """Raise `JustRestricted` if the person has meanwhile restricted or withdrawn anything in a logged record."""
         await self._memory.catch_up()
         await self._memory.withdraw_restricted()
-        if not self._memory.fold.state.told.covers(record):
+        fold = self._memory.fold
+        is_withdrawn = any(record.reaches.get(id) == Reach.POSTED for id in fold.find_withdrawn([record.project]))
+        if is_withdrawn or not fold.state.told.covers(record):
             raise JustRestricted("what it may say has just changed", retryable=True)
 
     async def record_unmet_limits(self, question: RoomQuestion, ids: Collection[str]) -> None:
@@ -64,6 +69,7 @@ class DisclosureLog:
         question: str = "",
         answer: str = "",
         read: Collection[str] = (),
+        shared: Collection[str] = (),
     ) -> None:
         """Record what the twin has told a teammate or a program outside a room.
 
@@ -78,27 +84,34 @@ class DisclosureLog:
             answer: The twin's answer to `question`.
             read: The IDs of all entries and posts that the LLM saw when it wrote `answer`. If the person erases any of
                 these, the logged answer is erased too.
+            shared: The IDs of those of `said` that the asker could read anyway, in the project's posts and files.
+
+        Raises:
+            VoteError: The person has restricted one of `said` meanwhile, so the asker must not get the words.
         """
         today = self._dependencies.clock.now().date()
         line = BRIEF_PREFIX + derive_id("brief", project, today, question, asker, program).hex[:16]
-        logged = select_events(await self._dependencies.journal.read_briefings(self._stream, line), Disclosed)
+        since = self._memory.fold.state.told.withdrawn_version  # A withdrawal hides what was logged before it.
+        briefings = await self._dependencies.journal.read_briefings(self._stream, line)
+        logged = select_events([stored for stored in briefings if stored.version > since], Disclosed)
         known = {source for event in logged for source in event.record.said}
         new = [source for source in said if source not in known]
-        if not new and any(event.record.answer == answer for event in logged):
-            return
 
         record = DisclosureRecord(
             project=project,
             room=line,
             audience=(asker,) if asker else (),
             named=tuple(sorted({source.id for source in said})),
+            shared=sorted(shared),
             question=question,
             program=program,
             said=tuple(new),
             answer=answer,
             read=tuple(read),
         )
-        await self._append(record)
+        if new or all(event.record.answer != answer for event in logged):
+            await self._append(record)
+        await self._require_allowed(record)
 
     def _start_record(self, question: RoomQuestion) -> DisclosureRecord:
         """Start a record of what the twin shares in the room that asks `question`.

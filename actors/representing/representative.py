@@ -141,14 +141,15 @@ class Representative:
             response = await self._give_verdicts(policy, question, draft, conversation, reading)
             verdicts = response.twin_verdicts.verdicts
             await self._log.record_sources(policy, question, [source.id for source in response.entries])
-            if verdicts and not draft.may_strike:
-                reasons = {verdict.option: verdict.reason for verdict in verdicts if verdict.reason}
-                await self._explanations.save(question, reasons, conversation, policy.position)
-
             unmet = {id for verdict in verdicts for id in verdict.limits}
             await self._log.record_unmet_limits(
                 question, unmet.intersection(limit.id for limit in policy.profile.limits)
             )
+
+            # The log comes first. It is refused if a participant was erased meanwhile, whom a reason may name.
+            if verdicts and not draft.may_strike:
+                reasons = {verdict.option: verdict.reason for verdict in verdicts if verdict.reason}
+                await self._explanations.save(question, reasons, conversation, policy.position)
 
         judged = replace(_drop_reasons(response.twin_verdicts), limits_version=limits_hash, limits_digest=unsaid_hash)
         settles = judged.settles and not await self._must_pause_agreeing()

@@ -56,16 +56,14 @@ UPDATE bot_group SET chat = %(chat)s, founder = %(founder)s, learns = %(learns)s
 WHERE service = %(service)s AND project = %(project)s;
 
 -- name: is_bot_user_barred
-SELECT mark_of(%(user)s) = ANY(removed) AND NOT EXISTS (
-    SELECT FROM bot_account a WHERE a.service = g.service AND chat_user = %(user)s AND (g.project, a.person) IN (
-        SELECT project, person FROM project_member UNION ALL SELECT project, person FROM invitation))
-FROM bot_group g WHERE service = %(service)s AND chat = %(chat)s;
+SELECT (EXISTS (SELECT FROM removal r WHERE (r.project, r.person) = (g.project, a.person))
+        OR EXISTS (SELECT FROM removed_chat_user r WHERE (r.project, r.service, r.mark) = (g.project, g.service, mark_of(%(user)s))))
+   AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (g.project, a.person))
+   AND NOT EXISTS (SELECT FROM invitation i WHERE (i.project, i.person) = (g.project, a.person))
+FROM bot_group g LEFT JOIN bot_account a ON (a.service, a.chat_user) = (g.service, %(user)s)
+WHERE g.service = %(service)s AND g.chat = %(chat)s;
 
 -- name: add_bot_member
-WITH readmitted AS (
-    UPDATE bot_group g SET removed = array_remove(removed, mark_of(chat_user)) FROM bot_account a
-    WHERE g.service = %(service)s AND a.service = g.service AND project = %(project)s AND person = %(person)s
-)
 INSERT INTO bot_member (service, project, person, transaction_id)
 VALUES (%(service)s, %(project)s, %(person)s, %(transaction_id)s) ON CONFLICT DO NOTHING;
 
@@ -157,12 +155,13 @@ its_group AS NOT MATERIALIZED (SELECT * FROM bot_group WHERE service = %(service
 its_member AS NOT MATERIALIZED (SELECT * FROM bot_member WHERE service = %(service)s),
 its_message AS NOT MATERIALIZED (SELECT * FROM bot_message WHERE service = %(service)s),
 erased AS (SELECT max(number) AS erasure FROM erasure),
+taken_back AS (SELECT max(ordinal) AS withdrawal FROM event WHERE takes_back(kind, payload)),
 accounts AS (
-    SELECT person, chat, concat_ws(' ', id, chat, erasure, (SELECT head FROM stream WHERE address = 'twin/' || person), (
+    SELECT person, chat, concat_ws(' ', id, chat, erasure, withdrawal, (SELECT head FROM stream WHERE address = 'twin/' || person), (
         SELECT sum((SELECT max(version) FROM event e WHERE e.stream = s.stream AND kind IN ('result', 'submission')))
         FROM seats_of(person) s
     )) AS version
-    FROM its_account, erased
+    FROM its_account, erased, taken_back
 )
 SELECT ARRAY['obsolete'], concat(erasure, date_trunc('minute', now())) FROM erased
 UNION ALL

@@ -9,7 +9,7 @@ from parley.events.twin import (
     PreferenceStated,
 )
 from parley.identity import parse_owner, twin_address
-from parley.journal import select, select_events
+from parley.journal import StoredEvent, select, select_events
 
 
 async def erase_dependents(rewrite: EventRewrite) -> None:
@@ -43,7 +43,12 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[s
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
     """Erase the chat answers that cite or have read one of these event IDs. Anybody may have asked."""
-    for stored in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
+    await blank_answers(rewrite, await rewrite.fetch_events("answers_citing", ids=cited))
+
+
+async def blank_answers(rewrite: JournalRewrite, answers: Sequence[StoredEvent]) -> None:
+    """Put a notice of erasure in place of each of these chat answers."""
+    for stored in select(answers, MessageAnswered):
         await rewrite.replace(stored, blank_answer(stored.event))
 
 

@@ -54,6 +54,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "server_operator": PersonalRows(),
     "project_planner": PersonalRows("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
     "bot_account": PersonalRows(),
+    "removal": PersonalRows(),  # after `bot_account`, whose trigger reads it
     "bot_code": PersonalRows(exported=False),
     "bot_member": PersonalRows(),
     "bot_post": PersonalRows(),
@@ -80,7 +81,8 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 
 INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the MemoryStore port, which may be Mem0 Cloud",
-    "bot_group": "IDs: its founder's goes when they become a person, and a removed user's hash keeps them out",
+    "bot_group": "IDs: its founder's goes when they become a person",
+    "removed_chat_user": "a hash, which keeps somebody who was removed from coming back under a new account",
     "bot_message": "IDs and hashes: the bot deletes each together with its message in the chat",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
     "link_room": "IDs: deleted with the link, and a room's with that room",

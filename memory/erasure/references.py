@@ -16,6 +16,7 @@ from parley.events.twin import (
     Retracted,
     ValuesWritten,
     WordsPosted,
+    WordsWithdrawn,
 )
 from parley.journal import StoredEvent
 from parley.profile.entries import Statement
@@ -77,7 +78,7 @@ def strip_erased(event: JournalEvent, erased: Set[str], replaced: Mapping[str, S
             stale = {id for id in map(get_event_id, record.named) if id in erased or id in replaced}
             said = [source for source in record.said if get_event_id(source.id) not in stale]
             return replace(event, record=replace(record, said=said, answer=""))
-        case DisclosureWithdrawn():  # It has only IDs.
+        case DisclosureWithdrawn() | WordsWithdrawn():  # It has only IDs.
             return event
         case SessionSummarised() | ValuesWritten():  # A background job writes it again.
             return None

@@ -71,9 +71,10 @@ SET payload = jsonb_set(payload #- '{record,question}' #- '{record,answer}',
                         '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
 WHERE id = ANY(ARRAY(SELECT id FROM referring_to('person/' || %(person)s) WHERE kind = 'disclosed'));
 
+-- The transaction that erases a person may still write their ID: see `refuse_erased_events`.
 -- name: add_tombstones
-INSERT INTO tombstone SELECT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
-ON CONFLICT DO NOTHING;
+INSERT INTO tombstone SELECT DISTINCT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
+ON CONFLICT (mark) DO UPDATE SET transaction_id = excluded.transaction_id;
 
 -- ───────────────────────────────────────────────────────────── finding events ──
 
@@ -169,6 +170,31 @@ WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
 -- name: answers_citing
 SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE kind = 'message_answered';
+
+-- The twins of all who are or were in a project in which the person is or was, as a member or a guest.
+-- name: twins_that_know
+WITH known AS (
+    SELECT project FROM project_member WHERE person = %(person)s
+    UNION SELECT project FROM room_participant WHERE person = %(person)s
+    UNION SELECT split_part(stream, '/', 2) FROM referring_to('person/' || %(person)s) WHERE kind = 'member_left')
+SELECT 'twin/' || person FROM project_member JOIN known USING (project)
+UNION SELECT 'twin/' || person FROM link_seat JOIN known USING (project)
+UNION SELECT 'twin/' || (payload ->> 'member') FROM known, event WHERE stream = 'project/' || project AND kind = 'member_left';
+
+-- These twins' offers to put a question to the person's twin, and all later answers of those sessions that have their name.
+-- An offer from before 0.8.0 has only names, to which a number may have been added.
+-- name: answers_naming
+WITH offer AS (
+    SELECT e.stream, e.version, e.payload -> 'session_id' AS session,
+           ARRAY[name, question -> 'people' ->> uid] AS names
+    FROM person, event e, LATERAL (SELECT e.payload #> '{answer,group_question}' AS question) offered
+    WHERE uid = %(person)s AND e.stream = ANY(%(twins)s) AND e.kind = 'message_answered' AND coalesce(
+        question -> 'people' ? uid,
+        EXISTS (SELECT FROM jsonb_array_elements_text(question -> 'readers') AS reader WHERE reader || ' (' ^@ (name || ' ('))))
+SELECT DISTINCT e.id FROM offer JOIN event e USING (stream)
+WHERE e.kind = 'message_answered' AND e.version >= offer.version AND e.payload -> 'session_id' = session AND EXISTS (
+    SELECT FROM jsonb_path_query(e.payload, 'strict $.answer.** ? (@.type() == "string")') AS words, unnest(names) AS name
+    WHERE strpos(words #>> '{}', name) > 0);
 
 -- Includes the entries that an erased one replaced, which would otherwise hold again.
 -- name: notes_of_project

@@ -304,22 +304,28 @@ class PostgresJournal:
         return select(await self.hide_withdrawn(turns[::-1]), MessageSent, MessageAnswered)
 
     async def hide_withdrawn(self, turns: Sequence[StoredEvent]) -> list[StoredEvent]:
-        """Return chat turns with a notice in place of each answer that may repeat words which were withdrawn since.
+        """Return a twin's events with a notice in place of each chat answer that may repeat words taken back since.
 
-        That goes by what its writer had read: a project's message, or the words of a room.
+        That goes by what its writer had read: a project's texts, the words of a room, or what a teammate's twin said.
+        A recommendation that may repeat such words is left out.
         """
         answered = select(turns, MessageAnswered)
         rooms = {room for turn in answered for room in turn.event.answer.quoted_rooms}
         texts = {id for turn in answered for id in turn.event.answer.source_ids if is_event_id(id)}
-        if not (rooms or texts):
+        citing = [turn.id for turn in answered if turn.event.answer.evidence or turn.event.answer.read]
+        citing += [advice.id for advice in select(turns, Recommended)]
+        if not (rooms or citing):
             return list(turns)
 
-        withdrawn = dict(await self._postgres.fetch_all("last_withdrawals", rooms=list(rooms), texts=list(texts)))
-        shown = {turn.id: turn for turn in turns}
+        rows = await self._postgres.fetch_all("last_withdrawals", rooms=list(rooms), texts=list(texts), citing=citing)
+        withdrawn = dict(rows)
+        shown = {
+            turn.id: turn for turn in turns if isinstance(turn.event, MessageAnswered) or str(turn.id) not in withdrawn
+        }
         for turn in answered:
             answer = turn.event.answer
             has_room_changed = any(withdrawn.get(room, 0) > read for room, read in answer.quoted_rooms.items())
-            if has_room_changed or not answer.source_ids.isdisjoint(withdrawn):
+            if has_room_changed or not withdrawn.keys().isdisjoint([str(turn.id), *answer.source_ids]):
                 shown[turn.id] = turn.with_event(turn.event.replace_with_notice(WITHDRAWN_ANSWER))
         return list(shown.values())
 

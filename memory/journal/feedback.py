@@ -35,7 +35,7 @@ class FeedbackStore(PostgresStore):
         return await self._postgres.fetch_value("last_input", person=person)
 
     async def find_recommendation(self, id: str) -> StoredEvent[Recommended] | None:
-        """Return the event that recorded a recommendation, or None if it is unknown or cites a withdrawn message."""
+        """Return the event that recorded a recommendation, or None if it is unknown or read words taken back."""
         found = await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")
         return found[0] if found else None
 

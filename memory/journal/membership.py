@@ -128,7 +128,7 @@ class MembershipStore(PostgresStore):
         """Add a person to a project and delete their invitation.
 
         Args:
-            link: The ID of the invitation link that they followed, if any.
+            link: The ID of the invitation link that they followed, if any, or "group on SERVICE".
             needs_invitation: Check their invitation or link under the project's lock, so that a request which is
                 under way cannot undo their removal.
 
@@ -155,9 +155,9 @@ class MembershipStore(PostgresStore):
 
         await self._postgres.run(work)
 
-    async def bar_from_chat(self, project: str, person: str) -> None:
-        """Keep a person from joining a project in its group chat, where otherwise nobody needs an invitation."""
-        await self._postgres.execute("bar_from_chat", id=project, person=person)
+    async def bar(self, project: str, person: str) -> None:
+        """Keep a person out of a project until its owner invites them. Being in its group chat is not enough."""
+        await self._postgres.execute("bar_person", id=project, person=person)
 
     async def leave(self, project: str, person: str, *, is_removed: bool = False) -> None:
         """End a person's access as a member, guest or invitee. A member who `is_removed` is notified.

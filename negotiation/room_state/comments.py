@@ -5,8 +5,8 @@ from datetime import datetime
 from itertools import takewhile
 
 from negotiation.room_state.state import RoomHistory
-from parley.events.twin import WordsPosted
-from parley.identity import is_pseudonym
+from parley.events.twin import WordsPosted, WordsWithdrawn
+from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
 from parley.posts import CONTEXT_MESSAGES, copy_to_twin, forget_copy, hide_copy
 from parley.rooms.debate import Message, Withdrawal
@@ -16,15 +16,26 @@ from parley.text.block_quotes import find_block_quotes
 
 
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
-    """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
+    """Build any events that give a comment to its author's twin, or take back a comment or the twin's words."""
     match submission:
         case Message(person=person, id=id) | WordsConfided(person=person, id=id):
             return [copy_to_twin(person, id, _copy_words(history, submission), at)]
         case Withdrawal(person=str(person), message=str(id)) if not is_pseudonym(person):
             take_back = hide_copy if submission.by_organiser else forget_copy
-            return [take_back(person, version, at) for version in _list_own_versions(history, id)]
+            copies = [take_back(person, version, at) for version in _list_own_versions(history, id)]
+            return copies if submission.by_organiser else copies + _build_withdrawn_events(history, person, id, at)
         case _:
             return []
+
+
+def _build_withdrawn_events(history: RoomHistory, person: str, message: str, at: datetime) -> list[NewEvent]:
+    """Build the event that keeps a twin from repeating the entries behind a withdrawn message. A guess has none."""
+    said = [posted.content for posted in history.conversation.messages if message in posted.ids]
+    used = sorted({id for version in said if version.kind != "guess" for id in version.cited})
+    question = history.get_config().question
+    event = WordsWithdrawn(project=question.project, ids=used)
+    key = f"{event.kind}:{question.room}:{message}"
+    return [NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=event)] if used else []
 
 
 def _copy_words(history: RoomHistory, said: Message | WordsConfided) -> WordsPosted:

@@ -377,6 +377,17 @@ class DisclosureWithdrawn(Event):
     allowed: dict[str, Reach]
 
 
+class WordsWithdrawn(Event):
+    """The person withdrew a message of their twin, which rested on the entries and posts with these `ids`.
+
+    The twin does not say them again in that project until the person allows it. They still count.
+    """
+
+    kind: Literal["words_withdrawn"] = "words_withdrawn"
+    project: str
+    ids: tuple[str, ...]
+
+
 class TimeBooked(Event):
     """A room's decision took, moved or released some of the person's time."""
 
@@ -420,6 +431,7 @@ TwinEvent = (
     | ReleaseChanged
     | Disclosed
     | DisclosureWithdrawn
+    | WordsWithdrawn
     | Explained
     | TimeBooked
     | ResultRemembered

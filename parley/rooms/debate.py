@@ -183,6 +183,7 @@ class DisclosureRecord(Value):
         audience: The other participants, and the person who opened the room.
         named: The IDs of the entries and posts that its words for others cite.
         noted: Those of them that only went into the confidential note.
+        shared: Those of them that the asker could read anyway, because the person has shared them with the project.
         checked: The IDs of the limits that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
         program: The planner ID of an asker that is no person.
@@ -196,6 +197,7 @@ class DisclosureRecord(Value):
     audience: tuple[str, ...]
     named: tuple[str, ...] = ()
     noted: tuple[str, ...] = ()
+    shared: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     checked: tuple[str, ...] = ()
     question: str = ""
     program: str = ""
@@ -205,7 +207,5 @@ class DisclosureRecord(Value):
 
     @property
     def reaches(self) -> dict[str, Reach]:
-        """How far each entry and post went in its room, by ID. Empty for a brief, which cannot be taken back."""
-        if self.room.startswith(BRIEF_PREFIX):
-            return {}
-        return {id: Reach.NOTE if id in self.noted else Reach.POSTED for id in self.named}
+        """How far the twin took each entry and post, by ID. What an asker got counts as posted."""
+        return {id: Reach.NOTE if id in self.noted else Reach.POSTED for id in self.named if id not in self.shared}

@@ -81,6 +81,8 @@ class RecommendationRecord(Value):
         draft: Set if the twin spoke up unasked. Its one option is then to send this to the group.
         read_until: With a draft, that of its `WatchRequest`.
         lines: With a draft, the IDs of the lines of the plan that it cites or would change.
+        read: The IDs of the texts and entries of others that its LLM read, cited or not. It is hidden with any of them.
+        people: With a draft, the IDs of those whom the plan names. The journal refuses it once one of them is erased.
     """
 
     request: RecommendationRequest
@@ -89,6 +91,8 @@ class RecommendationRecord(Value):
     draft: GroupQuestion | None = Field(default=None, exclude_if=lambda draft: draft is None)
     read_until: int = Field(default=0, exclude_if=lambda read_until: not read_until)
     lines: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
+    read: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
+    people: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
 
     @property
     def recommended(self) -> Advice | None:

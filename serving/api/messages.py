@@ -334,7 +334,7 @@ async def post_room_message(
 @route("GET /rooms/{id}/messages/{message}/entries", errors=[404])
 @operation(ANY_PERSON)
 async def list_message_entries(services: Services, access: Access, id: Uid, message: str) -> list[Source]:
-    """List the entries that your twin used for a position or a reply, and could say again."""
+    """List the entries that your twin used for a position or a reply, and could say in other projects."""
     own = await _view_own_part(id, services, access)
     withdrawal = own.write_withdrawal(message)
     author = withdrawal.person
@@ -351,7 +351,9 @@ async def withdraw_room_message(
 
     What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
     Your twin forgets what it learned from a comment, including any hard limit.
-    With `keep_back`, the entries that it used become private in all your projects: see `list_message_entries`.
+    Your twin does not say the entries behind its position or reply again in that project, until you release their
+    source there again, or correct them to `group`.
+    With `keep_back`, they become private in all your projects: see `list_message_entries`.
     """
     own = await _view_own_part(id, services, access)
     withdrawal = own.write_withdrawal(message)

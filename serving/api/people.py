@@ -141,7 +141,7 @@ async def leave_project(services: Services, access: Access, id: Uid, uid: Uid, d
     if access.caller.person == uid:
         await depart(id, Left(person=uid), services)
     elif access.caller.owner and not discard:  # Without sign-in, nothing tells leaving from being removed.
-        await services.memberships.bar_from_chat(id, uid)
+        await services.memberships.bar(id, uid)
         await depart(id, Left(person=uid), services)
     else:
         await remove_from_project(id, Removed(person=uid, discards_vetoes=discard), services)
@@ -158,7 +158,7 @@ async def remove_from_project(project: str, removal: Removed, services: Services
     is_guest = removal.person in await services.memberships.list_guests(project)
     if is_guest or removal.person in members:
         await services.links.restrict(project)
-        await services.memberships.bar_from_chat(project, removal.person)
+        await services.memberships.bar(project, removal.person)
     await depart(project, replace(removal, from_project=not is_guest), services)
     if removal.discards_vetoes:
         await services.sessions.end_invited(project, inviter=removal.person)

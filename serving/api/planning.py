@@ -14,7 +14,7 @@ from memory.journal.project_context import ProjectNote
 from negotiation.questions.job import SUGGEST_QUESTIONS, SuggestedQuestions
 from negotiation.room_state.names import distinguish_names
 from offline import fallback
-from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError, VoteError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
 from parley.rooms.debate import Source
@@ -180,7 +180,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
         try:
             async with slots:
                 return replace(await ask(uid), name=names[uid])  # pyrefly: ignore[bad-argument-type]
-        except RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge:
+        except RetrievalError, VoteError, LlmRefusal, LlmUnusable, LlmTooLarge:
             return kind(person=uid, name=names[uid], available=False)
 
     return await asyncio.gather(*map(ask_one, names))

@@ -188,7 +188,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
 
     # Being in the group is their invitation. Their choice comes before their seats, so that their twin speaks at once.
     await end_guest_consent(member.uid, group.project, bot.services)
-    await bot.services.memberships.join(group.project, member.uid, f"group on {bot.service}", needs_invitation=False)
+    await bot.services.memberships.join(group.project, member.uid, f"group on {bot.service}")
     await bot.store.add_member(group.project, member.uid)
     await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
     await update_awaited(bot, chat)

@@ -10,6 +10,7 @@ from actors.knowing.profile.memories import build_memories
 from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
 from memory.erasure.dependents import (
+    blank_answers,
     erase_answers,
     erase_dependents,
     erase_reasoning,
@@ -277,6 +278,9 @@ class JournalErasure:
         rewrite = self._rewrite
         person = self._person
         self._pending.gone = True
+        teammates = await rewrite.fetch_ids("twins_that_know", person=person)
+        await rewrite.fence(teammates)  # They may be writing about the person.
+        await blank_answers(rewrite, await rewrite.fetch_events("answers_naming", person=person, twins=teammates))
         await self._drop_files(await rewrite.fetch_ids("uploads_of", person=person))
 
         for project in await rewrite.fetch_ids("abandon_projects", person=person):

@@ -115,14 +115,14 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     tables = await adapters.postgres.run(partial(export_rows, person.uid))
     shared, withdrawals = await adapters.postgres.run(partial(export_shared_events, uid))
     withdrawn = await _Withdrawn.load(adapters, withdrawals)
-    elsewhere = withdrawn.remove_from(shared)
+    elsewhere = await adapters.journal.hide_withdrawn(withdrawn.remove_from(shared))
 
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered: list[StoredEvent] = []
         after = 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while events := await adapters.journal.read(twin_address(person.uid), after=after):
-                exported = withdrawn.remove_from(events)
+                exported = await adapters.journal.hide_withdrawn(withdrawn.remove_from(events))
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(exported, *_RENDERED_KINDS)
                 after = events[-1].version

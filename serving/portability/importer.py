@@ -1,6 +1,7 @@
 """Imports an export. The archive is untrusted: it is validated first, and affects only its importer.
 
-Nothing imported is shared, because a project with the same ID on this server has other members.
+Nothing imported is shared, because a project with the same ID on this server has other members. What the person
+has refused a project stays refused, since a server without sign-in would otherwise allow it by default.
 """
 
 import asyncio
@@ -45,7 +46,7 @@ from parley.events.twin import (
 )
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
-from parley.profile.sources import identify_source
+from parley.profile.sources import TOLD, identify_source
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 
@@ -57,9 +58,7 @@ _BATCH_SIZE = 250
 _MARKUP_CHARS = 60  # roughly, around a text in a request
 _IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "waiting"}  # This server has another LLM.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_LOCAL_KINDS = {
-    kind.get_kind() for kind in (ConsentChanged, ReleaseChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)
-} | {"task_marked"}
+_LOCAL_KINDS = {kind.get_kind() for kind in (Disclosed, DisclosureWithdrawn, Explained, TimeBooked)} | {"task_marked"}
 """Events that are left out, because a project of the same name here has other members and rooms. Only 0.6.0 marked."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
@@ -77,6 +76,7 @@ class ExportImporter:
         self._adapters = adapters
         self._transaction = new_transaction()
         self._new_ids: dict[str, str] = {}
+        self._choices = ProfileFold(uid, uid, "UTC")  # of the exported modes and releases alone
 
         try:
             self._archive = ZipFile(file)
@@ -204,6 +204,7 @@ class ExportImporter:
             self._read_member(file.text or file.path)
 
         for stored in self._read_events():
+            self._choices.read(select([stored], ConsentChanged, ReleaseChanged))
             if isinstance(stored.event, Recommended):  # Its ID must be unique across all streams.
                 id = stored.event.recommendation.request.id
                 self._new_ids[id] = derive_id("recommendation", self._uid, id).hex
@@ -232,11 +233,13 @@ class ExportImporter:
             if not isinstance(exported.event, TwinEvent | Erased):
                 raise ValueError("not a twin's event")
             stored = StoredEvent.model_validate_json(self._replace_ids(exported.model_dump_json()))
-            yield replace(stored, stream=twin_address(self._uid), event=self._detach(stored))
+            if event := self._detach(stored):
+                yield replace(stored, stream=twin_address(self._uid), event=event)
 
-    def _detach(self, stored: StoredEvent) -> Event:
+    def _detach(self, stored: StoredEvent) -> Event | None:
         """Return an exported event without its references to the other server's projects and people.
 
+        Of a mode or a release, only a refusal that still stands is kept. Otherwise the result is None.
         Entries are extracted from its text only if it was still waiting for that there.
         """
         is_waiting = self.manifest.text_queue.get(stored.version) == "waiting"
@@ -252,6 +255,15 @@ class ExportImporter:
                 return replace(event, project=None, room=None, context=(), needs_extraction=is_waiting)
             case LimitsConfirmed():
                 return replace(event, sources=[self._sources.get(source, source) for source in event.sources])
+            case ConsentChanged(change=change):
+                return event if change.mode == self._choices.state.modes.get(change.project) == "only_vote" else None
+            case ReleaseChanged():  # No file is released by default.
+                latest = self._choices.state.sources.choices.get(TOLD, {}) if event.source == TOLD else {}
+                refused = [id for id in event.projects if id in latest and not latest[id].is_released]
+                return replace(event, projects=dict.fromkeys(refused, False)) if refused else None
+            case Recommended(recommendation=advice):
+                request = replace(advice.request, members=())
+                return Recommended(recommendation=replace(advice, request=request, read=(), people=()))
             case ProjectScoped():
                 return replace(event, project=None)
             case _:

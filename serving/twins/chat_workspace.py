@@ -202,15 +202,18 @@ class ChatWorkspace:
     async def offer_inquiry(self, person: str, tool: AskTeam) -> ToolResult:
         """Prepare a question for other members' twins. Only the person can send it. Raises RequestError (404)."""
         project = await self._find_project(person, tool.project)
-        others = [project.names[uid] for uid in project.members if uid != person]
-        readers = sorted(name for name in others if not tool.names or name in tool.names)
+        others = {uid: project.names[uid] for uid in project.members if uid != person}
+        people = {uid: name for uid, name in others.items() if not tool.names or name in tool.names}
+        readers = sorted(people.values())
         if not readers:
             return ToolResult(f"I found nobody to ask in “{project.title}”.")
 
         # The approval names the question and its readers, so that a tap on an older card cannot send this one.
         question = " ".join(tool.question.split())
         approval = f"Send {derive_id('inquiry', project.id, question, *readers).int % 10_000:04}"
-        offered = GroupQuestion(project=project.id, question=question, readers=tuple(readers), approval=approval)
+        offered = GroupQuestion(
+            project=project.id, question=question, readers=tuple(readers), people=people, approval=approval
+        )
         text = (
             f"Nothing is sent yet. {join_phrases(readers)} would see that you asked, and this question: "
             f"“{question}”\nReply “{approval}” to put it to their twins."

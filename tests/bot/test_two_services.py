@@ -11,6 +11,7 @@ import pytest
 from parley.client import Client
 from parley.testing import Move, Scenario, ScriptedEndpoint
 from parley.testing.bot.club import be_told, join, see, tap
+from parley.testing.bot.network import ChatUser
 from parley.testing.server import NO_COMPACTION, NO_ENTITIES, RUNTIME, running_server
 from parley.testing.waiting import wait_for
 from tests.bot.telegram import TelegramNetwork, run_telegram
@@ -118,3 +119,35 @@ def test_members_on_two_services_decide_together_and_equal_ids_never_meet(both: 
     ana.say(of_ana, "/erase everything")
     wait_for(lambda: ana_again.read(of_ana_again) == [], "her other chat is emptied")
     see(cleo, of_cleo, "You have joined")
+
+
+def test_a_removed_member_does_not_return_through_another_group(both: TwoServices) -> None:
+    ana, ben = map(both.first.add_user, ("Ana", "Ben"))
+    ben_again, ana_again = map(both.second.add_user, ("Ben", "Ana"))
+    group = ana.create_group("Club", [ben])
+    ana.say(group, "/link")
+    join(ana, group)
+    join(ben, group)
+    [project] = both.api.get_me().projects
+    owner, member = both.api.get_project(project).members
+
+    def use_account(user: ChatUser, uid: str) -> str:
+        user.say(direct := user.open_direct(), f"/account {both.api.create_bot_code(uid).code}")
+        see(user, direct, "reaches the twin of your account")
+        return direct
+
+    both.api.leave_project(project, member)
+    annex = ana_again.create_group("Annex", [ben_again])
+    use_account(ana_again, owner)
+    ana_again.say(annex, f"/link {project}")
+    see(ana_again, annex, "linked to an existing project")
+
+    direct = use_account(ben_again, member)
+    tap(ben_again, direct, "Speak for me")
+    be_told(ben_again, direct, "You have been removed")
+    assert both.api.get_project(project).members == [owner]
+
+    both.api.put_project(project, title="Club", members=[owner, member])
+    both.api.erase_person(member)  # Being let in again has lifted the bar, so his chat user keeps none.
+    join(ben, group)
+    assert len(both.api.get_project(project).members) == 2

@@ -55,6 +55,7 @@ from parley.events.twin import (
     ValueStated,
     ValuesWritten,
     WordsPosted,
+    WordsWithdrawn,
 )
 from parley.journal import StoredEvent
 from parley.options import Facts, make_option
@@ -156,6 +157,7 @@ def list_twin_events() -> list[JournalEvent]:
         TextWithheld(sha256="a" * 64, name="notes.md", ranges=[(0, 12)]),
         LimitsConfirmed(sources=["told"]),
         PostHidden(post=ID),
+        WordsWithdrawn(project="trip", ids=[ID]),
         EntriesLinked(later=ID, earlier=ID, relation="ends"),
         SecrecyInherited(entry=ID, audience="self", confidential=False),
         LinkAnswered(entry=ID, other=ID, holds=False),

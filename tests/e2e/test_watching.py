@@ -13,6 +13,7 @@ from tests.e2e import stores
 from tests.e2e.choir import Choir, offer
 from tests.e2e.selftests import enter_likings
 from tests.e2e.server import ApiClient, assert_problem
+from tests.fakes.held_calls import hold_calls
 from tests.fakes.watching import STEP, notice_words
 from tests.mail import MailServer, find_link, read_text
 
@@ -228,6 +229,57 @@ def test_a_notice_goes_with_the_words_that_it_cites(choir: Watched, removal: str
     choir.pass_day()
     enter_likings(choir["ana"], choir.ana, "tea")
     assert "zqflood" not in choir.run()["ana"].prompt
+
+
+@pytest.mark.parametrize("restricted", ["post", "file", "own entry"])
+def test_a_notice_goes_once_what_it_rests_on_is_made_private(choir: Watched, restricted: str) -> None:
+    author = "ana" if restricted == "own entry" else "ben"
+    api, uid = choir[author].api, choir.uid(author)
+    match restricted:
+        case "post":
+            choir.post("I hate zqflood.")
+        case "file":
+            choir["ben"].upload(uid, {"views.md": "I hate zqflood."}, choir.id)
+        case _:
+            enter_likings(choir["ana"], uid, "zqflood")
+    enter_likings(choir[author], uid, "tea")
+    choir.run()
+    entries = {entry.value.subject: entry.id for entry in api.get_profile(uid).entries if entry.value}
+
+    api.correct_entry(uid, entries["tea"], change="private")
+    [notice] = choir.list_notices()
+    api.correct_entry(uid, entries["zqflood"], change="private")
+    assert not choir.list_notices()
+    assert choir["ana"].http.get(f"/recommendations/{notice.id}").status_code == 404
+    assert not any(b"Mind the zqflood" in file for file in choir.read_export("ana"))
+
+    choir.pass_day()
+    choir.post("Bring wellies.")
+    assert choir.run()["ana"].data["already_said"] == []
+
+
+def test_a_notice_goes_with_a_post_that_it_has_only_read(choir: Watched) -> None:
+    choir.post(FLOOD)
+    aside = choir.post("The caretaker drinks.")
+    choir.run()
+    assert len(choir.list_notices()) == 1
+    choir["ben"].api.withdraw_message(choir.id, aside)
+    assert not choir.list_notices()
+
+
+def test_an_erasure_during_a_watch_leaves_no_word_of_its_person(choir: Watched, client: ApiClient) -> None:
+    choir.post("The hall has had a zqflood, says zqmartha.")
+    client.wait_for_jobs()
+    ben = choir.clients.pop("ben")
+    with hold_calls(choir.llm, "WatchAnswer", then=notice_words("zqflood")) as began:
+        client.api.run_task("watch")
+        wait_for(began.is_set, "the watch has begun")
+        ben.api.erase_person(choir.uid("ben"))
+    ben.http.close()
+    client.wait_for_jobs()
+
+    assert not choir.list_notices()
+    assert [stores.find_tables_holding(choir.server, words) for words in ("zqmartha", choir.uid("ben"))] == [[], []]
 
 
 def test_it_ends_with_the_membership(choir: Watched) -> None:

@@ -140,3 +140,34 @@ async def test_the_bots_rows_of_an_earlier_version_get_the_service_of_their_ids(
             assert await store.find_message(ids["chat"], "sent")
             assert await store.is_handled(name)
             assert await store.load_cursor(ids["address"]) == name
+
+
+async def test_whoever_was_barred_from_a_group_stays_barred_from_its_project(conninfo: str, migrations: Path) -> None:
+    """Ben is still linked, Cem has erased his account, and Ana has been let in again on the page."""
+    rows = """
+        INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ana', '', 'UTC', ''), ('ben', '', 'UTC', '');
+        INSERT INTO project VALUES ('club', '', '');
+        INSERT INTO project_member (project, person, place, transaction_id) VALUES ('club', 'ana', 1, '');
+        INSERT INTO bot_account (id, service, session, chat_user, person, chat, transaction_id)
+        VALUES ('a', 'telegram', '', '1', 'ana', '1', ''), ('b', 'telegram', '', '2', 'ben', '2', ''),
+               ('c', 'matrix', '', '@ben', 'ben', '!ben', '');
+        INSERT INTO bot_group (service, chat, project, removed, transaction_id)
+        VALUES ('telegram', '-100', 'club', ARRAY[mark_of('1'), mark_of('2'), mark_of('3')], ''),
+               ('matrix', '!club', 'club', '{}', '');"""
+    later = {file: file.read_bytes() for file in migrations.iterdir() if file.name >= "0017"}
+    for file in later:
+        file.unlink()
+    async with Postgres(conninfo):
+        with psycopg.connect(conninfo) as connection:
+            connection.execute(rows)
+    for file, content in later.items():
+        file.write_bytes(content)
+
+    async with Postgres(conninfo) as database:
+        telegram, matrix = BotStore(database, "telegram"), BotStore(database, "matrix")
+        assert [await telegram.is_barred("-100", user) for user in "1234"] == [False, True, True, False]
+        assert [await matrix.is_barred("!club", user) for user in ("@ben", "3")] == [True, False]
+
+        with psycopg.connect(conninfo) as connection:
+            connection.execute("DELETE FROM bot_account WHERE person = 'ben'")  # as when he signs out everywhere
+        assert [await telegram.is_barred("-100", "2"), await matrix.is_barred("!club", "@ben")] == [True, True]

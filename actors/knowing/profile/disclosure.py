@@ -145,6 +145,11 @@ class DisclosurePolicy:
         return _find_unused(self.whole)
 
     @cached_property
+    def withdrawn(self) -> set[str]:
+        """The IDs of the entries and paragraphs of posts behind the twin's messages that its person withdrew here."""
+        return self._fold.find_withdrawn([self.project])
+
+    @cached_property
     def profile(self) -> Profile:
         """The part of the person's profile by which the twin judges options in this project or room.
 
@@ -191,7 +196,7 @@ class DisclosurePolicy:
         """Return who may hear a profile entry in this project or room: "group", "mediator" or only "self".
 
         "self" means nobody but the person. The result is never wider than the entry's own `audience`, and depends on
-        where the entry comes from. The first case that fits decides:
+        where the entry comes from. The first case that fits decides, and a `withdrawn` entry skips the first two:
 
         - A file or chat that the person lets the twin speak from in this project: the entry's own audience.
         - A post or file shared with this project, unless the room admits guests: the entry's own audience.
@@ -205,7 +210,7 @@ class DisclosurePolicy:
             return entry.audience
         if self._is_given_to_project(entry):
             is_at_home = self.project in self._list_projects(entry)
-            if is_at_home and not self._admits_guests:
+            if is_at_home and not (self._admits_guests or entry.id in self.withdrawn):
                 return entry.audience
             if not (is_at_home if entry.source_file == COMMENT else entry.value.is_hard):
                 return "self"
@@ -217,9 +222,9 @@ class DisclosurePolicy:
         """Return whether the person lets their twin speak in this project from the source of a profile entry.
 
         The source is a file, or what the person told the twin directly. An entry from a post to a project has no such
-        source, and gives False. `find_audience` has separate rules for posts.
+        source, and gives False. `find_audience` has separate rules for posts. A `withdrawn` entry gives False too.
         """
-        if entry.is_from_post:
+        if entry.is_from_post or entry.id in self.withdrawn:
             return False
 
         key = entry.id if entry.id in self._fold.state.sources.choices else entry.file
@@ -371,13 +376,14 @@ class DisclosurePolicy:
     def withheld(self) -> frozenset[str]:
         """Hashes of the sentences, written by the person, that the twin must not quote.
 
-        These are the sentences that are forgotten, private, outdated or marked "do not use". When the twin quotes a
-        post, it omits every paragraph that contains one.
+        These are the sentences that are forgotten, private, outdated, withdrawn or marked "do not use". When the twin
+        quotes a post, it omits every paragraph that contains one.
         """
         entries = self._fold.profile.entries
         private = [entry for entry in entries if entry.private and (entry.span or entry.audience != "group")]
-        outdated = list_outdated(self.profile)
-        return self._fold.state.forgotten_sentences | fingerprint_statements([*private, *self.unused, *outdated])
+        withdrawn = [entry for entry in entries if entry.id in self.withdrawn]
+        unsaid = [*private, *withdrawn, *self.unused, *list_outdated(self.profile)]
+        return self._fold.state.forgotten_sentences | fingerprint_statements(unsaid)
 
     def build_overview(self) -> DisclosureOut:
         """Return the person's privacy overview for this project: whether the twin may speak, and who may hear what.

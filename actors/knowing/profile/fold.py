@@ -41,16 +41,20 @@ from parley.events.twin import (
     PredictionChecked,
     PreferenceStated,
     Recommended,
+    ReleaseChanged,
     ResultRemembered,
     Retracted,
     SecrecyInherited,
     TimeBooked,
     WordsPosted,
+    WordsWithdrawn,
 )
 from parley.identity import make_chat_key
 from parley.journal import StoredEvent
+from parley.posts import derive_post_id
 from parley.profile.caching import cache_per_profile
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
+from parley.profile.claims import Claim, collect_claims, identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.sources import COMMENT
@@ -148,6 +152,7 @@ class FoldState(BaseModel):
     forgotten_answers: frozenset[str] = frozenset()  # about limits, including those that an undo has restored
     forgotten_version: int = 0  # of the latest event that forgot anything
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
+    withdrawn: frozenset[tuple[str, Claim | str]] = frozenset()  # a project, with a claim or paragraph not to say there
     value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
     consolidation: ConsolidationState = Field(default_factory=ConsolidationState)
     sources: SourceState = Field(default_factory=SourceState)
@@ -292,6 +297,19 @@ class ProfileFold:
         entries = self.profile.entries if self.state.links.found or self._inheriting else ()
         return [entry for entry in entries if entry.id in self._inheriting and entry.private]
 
+    def find_withdrawn(self, projects: Collection[str] | None = None) -> set[str]:
+        """Return the IDs of the entries and paragraphs that the person has withdrawn in these projects, or in any.
+
+        That includes every entry that says the same, even one that was stated afterwards.
+        """
+        withdrawn = {said for project, said in self.state.withdrawn if projects is None or project in projects}
+        if not withdrawn:
+            return set()
+        entries = self.profile.entries
+        claims = collect_claims(self.profile, [entry for entry in entries if identify_claim(entry) in withdrawn])
+        paragraphs = {said for said in withdrawn if isinstance(said, str)}
+        return paragraphs | {entry.id for entry in entries if identify_claim(entry) in claims}
+
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
         """Return the profile as if these entries had never been stated. It has no value summary."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
@@ -318,6 +336,7 @@ class ProfileFold:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
         hidden = {entry.id for entry in self.profile.entries if entry.private or entry.source_file == COMMENT}
         hidden.update(entry_id for entry_id, post in self.state.posts.items() if post in self.state.hidden_posts)
+        hidden.update(self.find_withdrawn(projects))
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
         )
@@ -465,6 +484,12 @@ class ProfileFold:
                 self._inheriting.discard(id)
             case ConsentChanged(change=change):
                 self._change_consent(change)
+            case WordsWithdrawn():
+                self._withdraw(event)
+            case ReleaseChanged() if state.withdrawn:
+                told = [statement for statement in state.statements.values() if not statement.is_from_post]
+                held = [statement for statement in told if event.source in state.sources.list_holders(statement)]
+                self._allow_again(held, [project for project, is_released in event.projects.items() if is_released])
             case Retracted(sha256=str()):
                 _move_imported(event.ids, state, state.replaced)
                 _move_imported(event.restores, state.replaced, state)
@@ -568,7 +593,26 @@ class ProfileFold:
             state.statements[entry_id] = replace(revised, correction=Correction(change=correction.change, at=at))
             if stays_confidential:
                 self._make_confidential(entry_id)
+        if correction.change == "group":
+            self._allow_again(correction.statements.values(), {project for project, _ in state.withdrawn})
         self._advance_time(at)  # Message times run ahead of a frozen clock.
+
+    def _withdraw(self, event: WordsWithdrawn) -> None:
+        """Note a withdrawn message's paragraphs of posts and its entries, with those of the same post or wording."""
+        state = self.state
+        paragraphs = [id for id in event.ids if ":p" in id]
+        posts = {derive_post_id(self.person, id.partition(":")[0]) for id in paragraphs}
+        wordings = {state.statements[id].wording for id in event.ids if id in state.statements} - {""}
+        claims = [
+            identify_claim(statement)
+            for id, statement in state.statements.items()
+            if id in event.ids or state.posts.get(id) in posts or statement.wording in wordings
+        ]
+        state.withdrawn |= {(event.project, said) for said in (*paragraphs, *claims)}
+
+    def _allow_again(self, statements: Iterable[Statement], projects: Collection[str]) -> None:
+        """Let the twin say these statements in these projects, although the person had withdrawn them there."""
+        self.state.withdrawn -= {(id, identify_claim(statement)) for statement in statements for id in projects}
 
     def _undo_forgetting(self, request: Forgotten) -> None:
         """Restore what the undo buffer holds, if the request undoes the event that filled it."""

@@ -1,4 +1,4 @@
-"""Keep track of the entries and posts from which a twin has written for a project's rooms."""
+"""Keep track of the entries and posts from which a twin has written for a project's rooms and askers."""
 
 from collections.abc import Mapping
 
@@ -18,12 +18,13 @@ from parley.events.twin import (
     PreferenceStated,
     ReleaseChanged,
     SecrecyInherited,
+    WordsWithdrawn,
 )
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
 from parley.posts import derive_post_id
 from parley.profile.entries import Statement
-from parley.rooms.debate import DisclosureRecord, Reach
+from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
 
 _MayRestrict = (
     EntriesLinked
@@ -55,7 +56,7 @@ class Told(BaseModel):
 
 
 class ToldState(BaseModel):
-    """What rooms have been told, and still have. Only the journal says which rooms those are.
+    """What rooms and askers have been told, and still have. Only the journal says which those are.
 
     Attributes:
         sources: By project, and by the ID of the entry or post.
@@ -82,6 +83,8 @@ class ToldState(BaseModel):
             case DisclosureWithdrawn(project=project, allowed=allowed):
                 for id in allowed.keys() & self.sources.get(project, {}).keys():
                     self.sources[project][id].reach = allowed[id]
+                self.withdrawn_version = stored.version
+            case WordsWithdrawn() | ConsentChanged(change=DisclosureChange(mode=None)):  # They hide askers' answers.
                 self.withdrawn_version = stored.version
             case event if isinstance(event, _MayRestrict):
                 self.changed_version = stored.version

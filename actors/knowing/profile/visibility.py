@@ -145,10 +145,11 @@ def select_readable_turns(
 def list_hidden_from_guest(fold: ProfileFold, projects: Set[str]) -> list[ProfileEntry]:
     """List the entries whose words a member of these projects must not read in a chat with the twin."""
     held = fold.state.projects.keys() & fold.state.consolidation.held  # A link may yet show that one is a secret.
+    hidden = held | fold.find_withdrawn(projects)
     return [
         entry
         for entry in fold.profile.entries
-        if entry.private or entry.id in held or entry.scope.project not in (None, *projects)
+        if entry.private or entry.id in hidden or entry.scope.project not in (None, *projects)
     ]
 
 

@@ -9,6 +9,8 @@ const CONSEQUENCE =
   "It disappears, with what an AI wrote after it. If that was a revision, the earlier proposal stands again. Votes and an adopted decision stay.";
 const KEPT_BACK =
   "Your twin then says them to no group, and what it wrote from them is hidden in other questions too. They still count, and the mediator may get your limits and wishes without their reasons.";
+const NOT_AGAIN =
+  "It will not say them again in this project. To allow that later, tick their source for the project under “My twin”, or tell your twin that it may share them.";
 const VISIBLE_ENTRIES = 5;
 
 /** @param {string} room @param {Pick<Api.PublicMessage, "id" | "kind" | "voice">} message @param {Action} onWithdrawn */
@@ -39,8 +41,9 @@ function renderOffer(entries) {
   const wordings = entries.map(({ text }) => h("li", h("q", { dir: "auto" }, text)));
   return h(
     "fieldset",
-    h("legend", "Your twin used these, and could say them again"),
+    h("legend", "Your twin used these"),
     fold(wordings, VISIBLE_ENTRIES, undefined, "ul.quoted"),
+    h("p", NOT_AGAIN),
     checkbox("Keep these back", { name: "keep_back" }),
     h("small", KEPT_BACK),
   );
