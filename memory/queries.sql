@@ -204,18 +204,13 @@ FROM last_messages(%(person)s, %(session_id)s, %(last)s, %(offset)s) c,
      LATERAL (SELECT * FROM event WHERE id = c.id LIMIT 1) e
 ORDER BY e.version DESC;
 
--- The IDs of those rooms and project messages that had words withdrawn, each with the version of its last withdrawal.
--- Then those of the `citing` answers and recommendations that may repeat what was taken back in another way.
+-- The IDs of those rooms that had words withdrawn, each with the version of its last withdrawal.
+-- Then those of the `citing` answers and recommendations that may repeat other words that were taken back.
 -- name: last_withdrawals
 SELECT substr(stream, length('room/') + 1), max(version) FROM event
 WHERE stream = ANY(ARRAY(SELECT 'room/' || unnest(%(rooms)s::text[])))
   AND kind = 'submission' AND payload #>> '{submission,kind}' IN ('withdrawal', 'guests')
 GROUP BY stream
-UNION ALL
-SELECT given.id::text, withdrawal.version
-FROM unnest(%(texts)s::uuid[]) AS given (id),
-     LATERAL (SELECT stream FROM event WHERE id = given.id LIMIT 1) post,
-     LATERAL (SELECT version FROM event WHERE stream = post.stream AND key = 'withdrawn:' || given.id LIMIT 1) withdrawal
 UNION ALL
 SELECT given.id::text, e.version
 FROM unnest(%(citing)s::uuid[]) AS given (id), LATERAL (SELECT * FROM event WHERE id = given.id LIMIT 1) e

@@ -127,6 +127,8 @@ CREATE INDEX event_marks ON event USING gin (list_marks(stream, kind, payload)) 
 CREATE INDEX event_file_name ON event (stream, (payload ->> 'name'), version) WHERE kind = 'document_imported';
 CREATE INDEX event_item_text ON event (((stream || '/') || (payload #>> '{revision,digest}')), occurred_at) WHERE
     ((stream || '/') || (payload #>> '{revision,digest}')) IS NOT NULL;
+CREATE INDEX event_inquiry_offer ON event USING gin ((payload #> '{answer,group_question,people}')) WITH
+    (fastupdate=off) WHERE kind = 'message_answered' AND (payload #> '{answer,group_question,people}') IS NOT NULL;
 CREATE INDEX event_taking_back ON event (ordinal) WHERE takes_back(kind, payload);
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();

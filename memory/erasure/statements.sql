@@ -171,15 +171,15 @@ WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 -- name: answers_citing
 SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE kind = 'message_answered';
 
--- The twins of all who are or were in a project in which the person is or was, as a member or a guest.
+-- The twins of the members and guests of each project in which the person is or was, and those that offered to ask theirs.
 -- name: twins_that_know
 WITH known AS (
     SELECT project FROM project_member WHERE person = %(person)s
     UNION SELECT project FROM room_participant WHERE person = %(person)s
-    UNION SELECT split_part(stream, '/', 2) FROM referring_to('person/' || %(person)s) WHERE kind = 'member_left')
+    UNION SELECT payload #>> '{change,project}' FROM event WHERE stream = 'twin/' || %(person)s AND kind = 'consent_changed')
 SELECT 'twin/' || person FROM project_member JOIN known USING (project)
 UNION SELECT 'twin/' || person FROM link_seat JOIN known USING (project)
-UNION SELECT 'twin/' || (payload ->> 'member') FROM known, event WHERE stream = 'project/' || project AND kind = 'member_left';
+UNION SELECT stream FROM event WHERE kind = 'message_answered' AND payload #> '{answer,group_question,people}' ? %(person)s;
 
 -- These twins' offers to put a question to the person's twin, and all later answers of those sessions that have their name.
 -- An offer from before 0.8.0 has only names, to which a number may have been added.

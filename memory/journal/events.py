@@ -18,7 +18,6 @@ from memory.journal.rows import encode_payload, normalise_event, parse_stored_ev
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
-from parley.events.base import is_event_id
 from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import ResultReached, RoomOpened, Submitted, VerdictsGiven
@@ -311,21 +310,19 @@ class PostgresJournal:
         """
         answered = select(turns, MessageAnswered)
         rooms = {room for turn in answered for room in turn.event.answer.quoted_rooms}
-        texts = {id for turn in answered for id in turn.event.answer.source_ids if is_event_id(id)}
         citing = [turn.id for turn in answered if turn.event.answer.evidence or turn.event.answer.read]
         citing += [advice.id for advice in select(turns, Recommended)]
         if not (rooms or citing):
             return list(turns)
 
-        rows = await self._postgres.fetch_all("last_withdrawals", rooms=list(rooms), texts=list(texts), citing=citing)
-        withdrawn = dict(rows)
+        withdrawn = dict(await self._postgres.fetch_all("last_withdrawals", rooms=list(rooms), citing=citing))
         shown = {
             turn.id: turn for turn in turns if isinstance(turn.event, MessageAnswered) or str(turn.id) not in withdrawn
         }
         for turn in answered:
             answer = turn.event.answer
             has_room_changed = any(withdrawn.get(room, 0) > read for room, read in answer.quoted_rooms.items())
-            if has_room_changed or not withdrawn.keys().isdisjoint([str(turn.id), *answer.source_ids]):
+            if has_room_changed or str(turn.id) in withdrawn:
                 shown[turn.id] = turn.with_event(turn.event.replace_with_notice(WITHDRAWN_ANSWER))
         return list(shown.values())
 

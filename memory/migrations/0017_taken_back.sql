@@ -48,6 +48,10 @@ BEGIN
 END $$;
 CREATE TRIGGER lift_removal AFTER INSERT ON project_member FOR EACH ROW EXECUTE FUNCTION lift_removal();
 
+-- Finds the chats in which a twin has offered to put a question to a person's twin.
+CREATE INDEX event_inquiry_offer ON event USING gin ((payload #> '{answer,group_question,people}')) WITH (fastupdate = off)
+    WHERE kind = 'message_answered' AND payload #> '{answer,group_question,people}' IS NOT NULL;
+
 -- The UIDs that an event may bring into the journal although its writer holds no lease that an erasure would end.
 CREATE FUNCTION list_people(kind text, payload jsonb) RETURNS SETOF text LANGUAGE sql IMMUTABLE ROWS 2 AS $$
     SELECT jsonb_path_query(payload, path) #>> '{}' FROM unnest(CASE kind

@@ -139,7 +139,8 @@ def test_advice_goes_with_a_teammates_entry_that_it_has_read(team: Singers) -> N
 
 
 @pytest.mark.parametrize(
-    "before", [pytest.param("nothing", marks=pytest.mark.core), "a new name", "leaving", "an upgrade"]
+    "before",
+    [pytest.param("nothing", marks=pytest.mark.core), "a new name", "his leaving", "her leaving", "an upgrade"],
 )
 def test_an_erased_person_is_named_in_no_teammates_chat(team: Singers, before: str) -> None:
     name = team.add_cem()
@@ -153,7 +154,9 @@ def test_an_erased_person_is_named_in_no_teammates_chat(team: Singers, before: s
     match before:
         case "a new name":
             team["cem"].api.put_person(team.uid("cem"), name="Cem")
-        case "leaving":
+        case "her leaving":
+            ana.leave_project(team.id, team.ana)
+        case "his leaving":
             team["cem"].api.leave_project(team.id, team.uid("cem"))
         case "an upgrade":
             drop = "UPDATE event SET payload = payload #- '{answer,group_question,people}' WHERE stream = %s"
