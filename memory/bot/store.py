@@ -224,5 +224,5 @@ class BotStore:
 
     async def find_last_withdrawal(self, room: str) -> int:
         """Return the stream version at which words were last taken out of a room, or 0."""
-        rows = await self._fetch_all("last_withdrawals", rooms=[room], texts=[])
+        rows = await self._fetch_all("last_withdrawals", rooms=[room], citing=[])
         return dict(rows).get(room, 0)

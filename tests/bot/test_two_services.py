@@ -148,6 +148,5 @@ def test_a_removed_member_does_not_return_through_another_group(both: TwoService
     assert both.api.get_project(project).members == [owner]
 
     both.api.put_project(project, title="Club", members=[owner, member])
-    both.api.erase_person(member)  # Being let in again has lifted the bar, so his chat user keeps none.
-    join(ben, group)
-    assert len(both.api.get_project(project).members) == 2
+    tap(ben_again, direct, "Speak for me")
+    see(ben_again, direct, "You have joined")

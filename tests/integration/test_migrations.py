@@ -1,14 +1,18 @@
 """Schema migrations and their error messages."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import psycopg
 import pytest
 
 from memory import embedded_postgres, postgres
-from memory.bot.store import BotStore
+from memory.bot.store import BotStore, put_link_code
+from memory.journal.membership import MembershipStore
 from memory.postgres import Postgres
+from parley.errors import RequestError
+from parley.people import Project
 from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
 from tools.write_schema import SCHEMA, describe_schema
@@ -171,3 +175,16 @@ async def test_whoever_was_barred_from_a_group_stays_barred_from_its_project(con
         with psycopg.connect(conninfo) as connection:
             connection.execute("DELETE FROM bot_account WHERE person = 'ben'")  # as when he signs out everywhere
         assert [await telegram.is_barred("-100", "2"), await matrix.is_barred("!club", "@ben")] == [True, True]
+
+        members = MembershipStore(database)
+        with pytest.raises(RequestError, match="revoked"):
+            await members.join("club", "ben", "group on slack")
+
+        # Once the owner has let him in again, he can leave and come back like anybody.
+        await put_link_code(database, "ben", "code", timedelta(minutes=10))
+        assert await telegram.use_code("code", "2", "2")
+        await members.put_project(Project(id="club", title="Club", members=("ana", "ben")), by="ana")
+        await members.join("club", "ben")
+        await members.leave("club", "ben")
+        assert not await telegram.is_barred("-100", "2")
+        await members.join("club", "ben", "group on telegram")
