@@ -1,14 +1,18 @@
 """Schema migrations and their error messages."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import psycopg
 import pytest
 
 from memory import embedded_postgres, postgres
-from memory.bot.store import BotStore
+from memory.bot.store import BotStore, put_link_code
+from memory.journal.membership import MembershipStore
 from memory.postgres import Postgres
+from parley.errors import RequestError
+from parley.people import Project
 from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
 from tools.write_schema import SCHEMA, describe_schema
@@ -140,3 +144,47 @@ async def test_the_bots_rows_of_an_earlier_version_get_the_service_of_their_ids(
             assert await store.find_message(ids["chat"], "sent")
             assert await store.is_handled(name)
             assert await store.load_cursor(ids["address"]) == name
+
+
+async def test_whoever_was_barred_from_a_group_stays_barred_from_its_project(conninfo: str, migrations: Path) -> None:
+    """Ben is still linked, Cem has erased his account, and Ana has been let in again on the page."""
+    rows = """
+        INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ana', '', 'UTC', ''), ('ben', '', 'UTC', '');
+        INSERT INTO project VALUES ('club', '', '');
+        INSERT INTO project_member (project, person, place, transaction_id) VALUES ('club', 'ana', 1, '');
+        INSERT INTO bot_account (id, service, session, chat_user, person, chat, transaction_id)
+        VALUES ('a', 'telegram', '', '1', 'ana', '1', ''), ('b', 'telegram', '', '2', 'ben', '2', ''),
+               ('c', 'matrix', '', '@ben', 'ben', '!ben', '');
+        INSERT INTO bot_group (service, chat, project, removed, transaction_id)
+        VALUES ('telegram', '-100', 'club', ARRAY[mark_of('1'), mark_of('2'), mark_of('3')], ''),
+               ('matrix', '!club', 'club', '{}', '');"""
+    later = {file: file.read_bytes() for file in migrations.iterdir() if file.name >= "0017"}
+    for file in later:
+        file.unlink()
+    async with Postgres(conninfo):
+        with psycopg.connect(conninfo) as connection:
+            connection.execute(rows)
+    for file, content in later.items():
+        file.write_bytes(content)
+
+    async with Postgres(conninfo) as database:
+        telegram, matrix = BotStore(database, "telegram"), BotStore(database, "matrix")
+        assert [await telegram.is_barred("-100", user) for user in "1234"] == [False, True, True, False]
+        assert [await matrix.is_barred("!club", user) for user in ("@ben", "3")] == [True, False]
+
+        with psycopg.connect(conninfo) as connection:
+            connection.execute("DELETE FROM bot_account WHERE person = 'ben'")  # as when he signs out everywhere
+        assert [await telegram.is_barred("-100", "2"), await matrix.is_barred("!club", "@ben")] == [True, True]
+
+        members = MembershipStore(database)
+        with pytest.raises(RequestError, match="revoked"):
+            await members.join("club", "ben", "group on slack")
+
+        # Once the owner has let him in again, he can leave and come back like anybody.
+        await put_link_code(database, "ben", "code", timedelta(minutes=10))
+        assert await telegram.use_code("code", "2", "2")
+        await members.put_project(Project(id="club", title="Club", members=("ana", "ben")), by="ana")
+        await members.join("club", "ben")
+        await members.leave("club", "ben")
+        assert not await telegram.is_barred("-100", "2")
+        await members.join("club", "ben", "group on telegram")
