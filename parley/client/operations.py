@@ -965,13 +965,15 @@ class Operations:
         """Take back what you or your twin wrote, also after you have left or the room has ended.
 
         What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
-        stay. Your twin forgets what it learned from a comment, including any hard limit. With `keep_back`, the
-        entries that it used become private in all your projects: see `list_message_entries`.
+        stay. Your twin forgets what it learned from a comment, including any hard limit. Your twin does not say
+        the entries behind its position or reply again in that project, until you release their source there
+        again, or correct them to `group`. With `keep_back`, they become private in all your projects: see
+        `list_message_entries`.
         """
 
     @operation("GET", "/rooms/{id}/messages/{message}/entries")
     def list_message_entries(self, id: str, message: str) -> list[parley.rooms.debate.Source]:
-        """List the entries that your twin used for a position or a reply, and could say again."""
+        """List the entries that your twin used for a position or a reply, and could say in other projects."""
 
     @operation("POST", "/rooms/{id}/messages/{message}/hide")
     def hide_room_message(self, id: str, message: str) -> None:
