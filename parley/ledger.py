@@ -4,6 +4,7 @@ An adoption adds lines and ends others, and members mark them. Nothing else chan
 occasion passes. Each entry commits together with what it books or frees of people's time.
 """
 
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from copy import copy, replace
@@ -44,6 +45,7 @@ class Ledger:
         self._occasion_lines: dict[str, tuple[str, ...]] = {}  # by that first decision
         self._names: dict[str, str] = {}
         self._passes_at: dict[str, datetime] = {}
+        self._passing: list[str] = []  # its keys, the first to pass first
 
         self._shown: dict[str, Decision] = {}  # each decision as it was last read
         self._passed: set[str] = set()  # the lines that had passed by then
@@ -54,16 +56,17 @@ class Ledger:
     def extend(self, entries: Sequence[StoredEvent[LedgerEvent]]) -> Ledger:
         """Return the ledger with further entries. This one stays as it is, and its work is not repeated."""
         extended: Ledger = copy(self)
-        vars(extended).update({name: copy(part) for name, part in vars(self).items() if isinstance(part, dict | set)})
+        vars(extended).update({name: copy(part) for name, part in vars(self).items()})
         extended._advance(entries)
         return extended
 
     def read(self, now: datetime) -> ProjectPlan:
         """Return the plan at a time, which is not before the last entry."""
-        passed = {id for id, end in self._passes_at.items() if end <= now}
-        changed = self._changed.union(self._lines[id].room_id for id in passed ^ self._passed)
-        if changed or self._plan is None:
-            self._passed, self._changed = passed, set()
+        passed = bisect(self._passing, now, key=self._passes_at.__getitem__)
+        if self._plan is None or passed != len(self._passed):
+            earlier, self._passed = self._passed, set(self._passing[:passed])
+            changed = self._changed.union(self._lines[id].room_id for id in earlier ^ self._passed)
+            self._changed = set()
             self._shown |= {room: self._show(self._decisions[room]) for room in changed}
             decisions = [self._shown[room] for room in reversed(self._decisions) if self._shown[room].lines]
             self._plan = ProjectPlan(decisions=decisions, names=self._names)
@@ -112,6 +115,7 @@ class Ledger:
             self._record(stored)
         for occasion in {self._occasions[room] for room in self._changed}:
             self._changed.update(self._date_occasion([self._lines[id] for id in self._occasion_lines[occasion]]))
+        self._passing = sorted(self._passes_at, key=self._passes_at.__getitem__)
 
     def _show(self, decision: Decision) -> Decision:
         """Return a decision with the present state of its lines."""

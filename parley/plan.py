@@ -170,7 +170,7 @@ class Decision(Value):
             return "settled by twins alone"
         return "" if self.agreed is None else f"{self.agreed or 'nobody'} agreed in person"
 
-    @property
+    @cached_property
     def holding(self) -> list[PlanLine]:
         """Its lines that hold."""
         return [line for line in self.lines if line.state == "holds"]
@@ -223,6 +223,11 @@ class ProjectPlan(Value):
         return {line.id: line for decision in self.decisions for line in decision.lines}
 
     @cached_property
+    def holding(self) -> list[Decision]:
+        """The decisions with a line that holds. In an old project, they are few of all."""
+        return [decision for decision in self.decisions if decision.holding]
+
+    @cached_property
     def _by_room(self) -> Mapping[str, Decision]:
         return {decision.room_id: decision for decision in self.decisions}
 
@@ -240,5 +245,5 @@ class ProjectPlan(Value):
 
     def list_tasks(self) -> list[PlanLine]:
         """Return the open tasks, the one that is due first at the top."""
-        tasks = [line for line in self.lines.values() if line.task and line.state == "holds"]
+        tasks = [line for decision in self.holding for line in decision.holding if line.task]
         return sorted(tasks, key=lambda line: line.due or date.max)

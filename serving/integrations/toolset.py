@@ -245,11 +245,11 @@ COMMON_TOOLS = {
         hints={
             "question": "With its options, days, prices and limits.",
             "title": "",
-            "lists": "By default, read from the question.",
+            "lists": "Default: from the question.",
             "lists.kind": "`tasks` are all shared out.",
-            "lists.options": "With times and prices, or hours and due date. By default, twins add some.",
-            "lists.picks": "How many of the best to take.",
-            "lists.changes": "Without an LLM, the options that would replace `ends`.",
+            "lists.options": "With times and prices, or hours and due date. Default: twins add some.",
+            "lists.picks": "How many win.",
+            "lists.changes": "Those that replace `ends`.",
             "period": "When it may take place.",
             "mode": "A debate ends in one proposal.",
             "participants": "",
@@ -283,7 +283,7 @@ PLANNER_TOOLS = {
         "then get_room. `stop`: drop or change it. Status `working`: repeat the call.",
         ["project", "intention", "diff", "idempotency_key"],
         reports.report_approval,
-        hints={"intention": "In plain words, with any cost.", "diff": "The change that it sums up."},
+        hints={"intention": "In plain words, with any cost.", "diff": ""},
     ),
     "submit_proposal": AgentTool(
         _submit_proposal,
@@ -309,7 +309,7 @@ PLANNER_TOOLS = {
     "put_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask people to agree. It needs all, or most and no objection at `closes_at`.",
+        "Ask people to agree. It needs all, or most by `closes_at`.",
         ["room_id", "closes_at"],
         hints={"closes_at": "Default: in 3 days."},
     ),

@@ -37,7 +37,7 @@ def derive_notices(
             notices += news.announce_digests()
         mornings.append(news.next_morning)
 
-    holding = [line for decision in plan.decisions for line in decision.holding]
+    holding = [line for decision in plan.holding for line in decision.holding]
     is_waiting = any(line.facts.meetings or (line.due and not _is_stale(line, now.date())) for line in holding)
     is_waiting |= any(notice.kind == "settled" and not notice.may_send for notice in notices)
     return notices, min(mornings, default=None) if is_waiting else None
@@ -83,7 +83,7 @@ class _News:
 
     def remind_of_meetings(self) -> Iterator[PlanNotice]:
         """Yield a reminder of each date that they attend today or tomorrow. At night, only if it cannot wait."""
-        for decision in filter(self._may_read, self.plan.decisions):
+        for decision in filter(self._may_read, self.plan.holding):
             for line, meeting in (stated[0] for stated in decision.number_meetings().values()):
                 if line.state != "holds" or meeting not in decision.select_meetings(line, self.reader.person):
                     continue

@@ -1,7 +1,7 @@
 """Read a project's plan from its ledger, append to that, and search it in the graph."""
 
 import logging
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -66,13 +66,16 @@ class PlanStore:
 
         The plan may be that of an earlier time. If it is small, or the graph is unavailable, the newest come first.
         """
-        return [decision for decision in await self._order(project, plan, topic) if decision.holding]
+        return await self._order(project, plan, plan.holding, topic)
 
     async def find_for_chat(self, project: str, query: str, as_of: datetime | None) -> list[FoundDecision]:
         """Return decisions of the plan as it is, or as it was at a time, those that bear most on a question first."""
         today = await self.load(project)
         plan = await self.load(project, as_of) if as_of else today
-        ranked = await self._order(project, plan, query)
+        history = [
+            one for one in plan.decisions if not one.holding and any(line.state != "ended" for line in one.lines)
+        ]
+        ranked = await self._order(project, plan, [*plan.holding, *history], query)
         return FoundDecision.build_all(ranked[:MAX_DECISIONS], plan, today)
 
     async def compare_graph(self, project: str) -> tuple[list[Fact], list[str]]:
@@ -85,18 +88,19 @@ class PlanStore:
         stored = set(rows[0]["ids"] if rows else ())
         return [fact for id, fact in facts.items() if id not in stored], list(stored.difference(facts))
 
-    async def _order(self, project: str, plan: ProjectPlan, topic: str) -> list[Decision]:
-        """Return the decisions that have not been ended altogether: the best matches, and then those that hold.
+    async def _order(
+        self, project: str, plan: ProjectPlan, decisions: Sequence[Decision], topic: str
+    ) -> list[Decision]:
+        """Return some of a plan's decisions with the best matches first, and the others in their order.
 
         The newest are always near the top, because the graph may lack them, and a question about them names no topic.
         """
-        current = [decision for decision in plan.decisions if any(line.state != "ended" for line in decision.lines)]
-        by_room = {decision.room_id: decision for decision in sorted(current, key=lambda found: not found.holding)}
+        by_room = {decision.room_id: decision for decision in decisions}
         if len(by_room) <= _BEST + _NEWEST:
             return list(by_room.values())
 
         matches = [room for room in await self._search_rooms(project, plan, topic) if room in by_room]
-        newest = [decision.room_id for decision in current if decision.holding][:_NEWEST]
+        newest = [decision.room_id for decision in plan.holding[:_NEWEST]]
         return [by_room[room] for room in dict.fromkeys([*matches[:_BEST], *newest, *matches, *by_room])]
 
     async def _search_rooms(self, project: str, plan: ProjectPlan, topic: str) -> list[str]:

@@ -52,12 +52,13 @@ class ProjectContextService:
     async def load_budgets(self, project: str) -> tuple[CitedBudget, ...]:
         """Return the budgets that code enforces. Only an LLM can tell what one with a topic applies to."""
         entries = await self.store.list_entries(project)
-        plan = await self._adapters.plans.load(project)
         budgets = []
         for entry in entries:
             if (value := entry.value) and value.topic is None:
                 budget = CitedBudget(source=entry.id, quote=entry.text, limit=value.limit, period=value.counted_period)
-                budgets.append(add_spending(budget, plan, self._adapters.clock.now()))
+                budgets.append(
+                    add_spending(budget, await self._adapters.plans.load(project), self._adapters.clock.now())
+                )
         return tuple(budgets)
 
     async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
@@ -95,10 +96,12 @@ class ProjectContextService:
         members = (await self._adapters.registry.get_project(asked.project)).members
         absent = set(members).difference(asked.participants)
         briefed = {}
-        for decision in plan.decisions:
-            shown = [
-                line for line in decision.endable if line.state == "holds" or line.id in asked.project_context.ends
-            ]
+        ends = asked.project_context.ends
+        passed = [
+            plan.get_decision(plan.lines[id]) for id in ends if id in plan.lines and plan.lines[id].state == "past"
+        ]
+        for decision in (*plan.holding, *passed):
+            shown = [line for line in decision.endable if line.state == "holds" or line.id in ends]
             if lines := {line.id: _describe_line(line, plan) for line in shown}:
                 briefed[decision.evidence_id] = BriefedDecision(
                     heading=_head(decision),
@@ -112,7 +115,7 @@ class ProjectContextService:
         sizes = {id: len(decision.describe()) for id, decision in briefed.items()}
         if sum(sizes.values()) <= _DECISION_CHARS:
             return briefed
-        named = [id for id, decision in briefed.items() if decision.lines.keys() & asked.project_context.ends]
+        named = [id for id, decision in briefed.items() if decision.lines.keys() & ends]
         ranked = [decision.evidence_id for decision in await self._adapters.plans.rank(asked.project, plan, topic)]
         others = [id for id in ranked if id not in named]
         agreed = take_fitting(
