@@ -15,13 +15,32 @@ import {
 } from "../lib/widgets.js";
 import { CURRENCIES } from "../lib/schema-form.js";
 
+/** @typedef {NonNullable<Api.ProjectNote["value"]>["period"]} Period */
+
 const UNITS = {
-  group: "In total",
+  group: "For the whole group",
   person: "Per person",
   household: "Per household",
   night: "Per person and night",
   day: "Per person and day",
 };
+/** @type {Record<Period, string>} */
+const PERIODS = {
+  total: "In total",
+  year: "Each year",
+  month: "Each month",
+  week: "Each week",
+  decision: "For each decision alone",
+};
+
+/** A limit per night, day or hour is about one stay, so it cannot add up. @param {string} per */
+const addsUp = (per) => ["group", "person", "household"].includes(per);
+
+/** A limit per week, month or year is one per person, with that period. @param {Api.ProjectNote["value"] | undefined} budget */
+function findTerms(budget) {
+  const per = budget?.limit.per ?? "group";
+  return per in PERIODS ? { per: "person", period: per } : { per, period: budget?.period ?? "total" };
+}
 
 /** @typedef {(body: Api.ContextIn) => unknown} Save */
 
@@ -31,19 +50,26 @@ const UNITS = {
  */
 function editBudget(save, { id, value } = {}) {
   const { amount, currency } = value?.limit ?? {};
-  const per = value?.limit.per ?? "group";
+  const { per, period } = findTerms(value);
+  const periodField = field("Period", select("period", Object.entries(PERIODS), { chosen: period }));
+  periodField.hidden = !addsUp(per);
+  /** @param {ControlEvent} event */
+  const onchange = ({ target }) => (periodField.hidden = !addsUp(target.value));
   const topic = input("topic", { value: value?.topic, maxlength: 300, placeholder: "Everything" });
   const fields = [
     field("At most", input("amount", { value: amount, type: "number", min: 0, step: "any", required: true })),
     field("Currency", select("currency", Object.entries(CURRENCIES), { chosen: currency })),
-    field("Unit", select("per", Object.entries({ [per]: `Per ${per}`, ...UNITS }), { chosen: per })),
+    field("For whom", select("per", Object.entries({ [per]: `Per ${per}`, ...UNITS }), { chosen: per, onchange })),
+    periodField,
     field("Only for", topic, "A budget for only one thing is read like a note."),
   ];
   /** @param {Fields} data */
   const submit = (data) => {
     const { amount, currency, per, topic } = Object.fromEntries([...data].filter(([, given]) => given.trim()));
     const limit = /** @type {Api.PriceOutput} */ ({ amount, currency, per });
-    return save({ value: { type: "budget", limit, topic }, supersedes: id });
+    /** @type {Period} */
+    const period = addsUp(per) ? data.get("period") : "decision";
+    return save({ value: { type: "budget", limit, period, topic }, supersedes: id });
   };
   openFormDialog(id ? "Change this budget" : "New budget", submit, fields, submitButton("Save"));
 }

@@ -107,7 +107,13 @@ def test_a_budget_can_be_added_and_changed(server: RunningServer, client: ApiCli
     save_entry(tab, {"At most": "3000"})
     tab.press("Budget: at most 3000 EUR in total")
     tab.check_layout("project-rule")
+    tab.page.get_by_label("Period").select_option("Each month")
     save_entry(tab, {"At most": "2000"})
+    tab.press("Budget: at most 2000 EUR each month")
+    expect(tab.page.get_by_label("Period")).to_have_value("month")
+    tab.page.get_by_label("For whom").select_option("Per person and night")
+    expect(tab.page.get_by_label("Period")).to_be_hidden()
+    save_entry(tab, {"At most": "90"})
     assert [note.text for note in client.api.list_context("ruled")] == [
-        "Budget: at most 2000 EUR in total",
+        "Budget: at most 90 EUR per night for each decision",
     ]
