@@ -152,6 +152,9 @@ def decide(
     ] = None,
     secret: Annotated[bool, Option("--secret", help="Show nobody's vote, and no count until it closes.")] = False,
     ends: Ends = None,
+    change: Annotated[
+        list[str] | None, Option(help="An option that replaces the lines of --ends. Without an LLM, no other does.")
+    ] = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -161,11 +164,8 @@ def decide(
     if not (participants or project):
         raise ValueError("Say who decides: --with PERSON, or --project for all of its members.")
 
-    lists = (
-        [models.ListRequest(name="choice", options=[models.OptionRequest(text=text) for text in option])]
-        if option
-        else None
-    )
+    options = [models.OptionRequest(text=text) for text in dict.fromkeys([*(option or ()), *(change or ())])]
+    lists = [models.ListRequest(name="choice", options=[*options], changes=change or None)] if options else None
     topics = _parse_topics(about) if about else None
     mode = None
     if is_debate is not None:

@@ -41,7 +41,7 @@ class DecisionPayload(Value):
     """A result without anybody's reasons. Of a room's decisions, the highest `round` applies.
 
     `adopted` has what each list of a poll picks, or a debate's resolution, with their facts. `winner` joins their
-    labels, and `wording` is a debate's whole text.
+    labels, and `wording` is a debate's whole text. If it `leaves_plan`, a poll's winner has changed nothing.
     """
 
     room_id: str
@@ -54,6 +54,7 @@ class DecisionPayload(Value):
     winner: str | None
     wording: str
     adopted: tuple[Option, ...]
+    leaves_plan: bool
     round: int
 
 
@@ -177,6 +178,7 @@ def _build_event(stored: StoredEvent[ResultReached], config: RoomConfig) -> Room
         winner=result.winner.label if result.winner else None,
         wording=result.winner.text if result.winner and config.has_debate else "",
         adopted=result.adopted,
+        leaves_plan=result.leaves_plan,
         round=stored.event.round,
     )
     return RoomDecidedEvent(timestamp=stored.occurred_at, data=decision)

@@ -6,9 +6,6 @@ import { actions } from "../lib/widgets.js";
 
 /** @import { Reading } from "./plan.js" */
 
-export const POLL_REPLACES =
-  "A poll also offers “Keep it as it is”. Every other option replaces these whole lines, with any task or time in them.";
-
 /** @param {string} id @param {Child} label */
 export const linkRoom = (id, label) => h("a", { href: path`#/rooms/${id}`, dir: "auto" }, label);
 

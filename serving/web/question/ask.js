@@ -8,6 +8,7 @@ import { actions, button, field, form, input, quietButton, submitButton } from "
 import { describeUnreachable } from "../notifications/reach.js";
 import { isNamed, renderTitle } from "../room/title.js";
 import { renderMissingDebate } from "../settings/mode.js";
+import { needsMarks } from "./changes.js";
 import { createLineChoice } from "./ends.js";
 import { createListEditor } from "./lists.js";
 import { renderSummary } from "./summary.js";
@@ -98,7 +99,7 @@ export async function askView({ me, id, part }, earlier) {
       groupLinks,
     );
   const plan = id && !earlier ? await get("/projects/{id}/plan", { id }) : undefined;
-  const ends = createLineChoice(plan, part ? [part] : []);
+  const ends = createLineChoice(plan, part ? [part] : [], Boolean(server.model));
   if (part && !ends.read().length) return renderLineGone(id);
   const listing = h("div");
   let reading = new AbortController();
@@ -204,7 +205,9 @@ function renderPreview(
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
   const awaitsMembers = sharesLink && Boolean(existing) && Object.keys(guests).length === 0;
-  const editor = createListEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
+  const setting = { question, zone: preview.timezone, now: preview.asked_at };
+  const asksForMarks = () => ends.read().length > 0 && needsMarks(understanding, server.model);
+  const editor = createListEditor(understanding, setting, asksForMarks);
   /** @param {Fields} data */
   const ask = async (data) => {
     const needsLink = sharesLink || data.has("guests");
@@ -274,9 +277,10 @@ function renderPreview(
     h(".spread", h("h2", "Is this what you meant?"), edit),
     summary,
     fields,
+    editor.marks,
     mode.element,
     !server.model && renderMissingDebate(me),
-    ends.element,
+    ends.element && h("div", { onchange: editor.showMarks }, ends.element),
     unreachable && h("p.unreachable", unreachable, " You get a reminder to paste into your chat."),
     awaitsMembers &&
       h(

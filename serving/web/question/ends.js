@@ -3,13 +3,13 @@
 import { fill, h } from "../lib/dom.js";
 import { checkbox } from "../lib/widgets.js";
 import { createFilter, listLines, narrowPlan } from "../plan/filter.js";
-import { POLL_REPLACES } from "../plan/lines.js";
 
 /**
  * Return the `element`, which keeps its choice when it moves to the next step, and `read()`, which gives IDs.
  * @param {Api.PlanOut | undefined} plan @param {string[]} first The IDs that are chosen at the start, if they still hold.
+ * @param {boolean} hasLlm
  */
-export function createLineChoice(plan, first) {
+export function createLineChoice(plan, first, hasLlm = true) {
   const lines = listLines(plan?.decisions ?? []);
   const chosen = new Set(lines.filter(({ id }) => first.includes(id)).map(({ id }) => id));
   const read = () => [...chosen];
@@ -25,7 +25,12 @@ export function createLineChoice(plan, first) {
         .map(({ text }) => h("li", { dir: "auto" }, text, " ", h("small", `(${title})`))),
     );
     const title = "To change in the plan";
-    const terms = h("small", "This holds until the group decides otherwise. ", POLL_REPLACES);
+    const terms = h(
+      "small",
+      "This holds until the group decides otherwise. A poll also offers “Keep it as it is”. ",
+      hasLlm ? "Every other option" : "An option that you tick as a change",
+      " replaces these whole lines, with any task or time in them.",
+    );
     fill(shown, h("p.kicker", title), h("ul.facts", { "aria-label": title }, items), terms).hidden = !chosen.size;
     fill(summary, chosen.size ? "Choose further lines" : "Does it change the plan?");
   };

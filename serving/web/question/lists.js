@@ -5,6 +5,7 @@ import { capitalise, getViewerZone } from "../lib/format.js";
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { readClock } from "../lib/zones.js";
 import { isMotion } from "../room/marks.js";
+import { createChangeMarks, omitPlanNote } from "./changes.js";
 import { createDatePicker } from "./dates.js";
 import { createOptionList } from "./options.js";
 import { createTaskList } from "./tasks.js";
@@ -23,10 +24,12 @@ const SHAPES = [
 ];
 
 /**
- * `read()` returns the lists in the schema of `POST /rooms`.
+ * `read()` returns the lists in the schema of `POST /rooms`. The `marks` go beside the `element`.
  * @param {Api.Understanding} understanding @param {Setting} setting
+ * @param {() => boolean} asksForMarks Whether to ask which options change the plan. `showMarks()` calls it again.
  */
-export function createListEditor(understanding, setting) {
+export function createListEditor(understanding, setting, asksForMarks) {
+  const marks = createChangeMarks(understanding.lists);
   const list = h(".stack.lists");
   /** @type {Set<ReturnType<typeof createBlock>>} */
   const blocks = new Set();
@@ -49,16 +52,25 @@ export function createListEditor(understanding, setting) {
       class: "quiet add",
     }),
   );
-  const read = () => {
+  const readBlocks = () => {
     const isTimeOpen = [...blocks].some((block) => block.getShape() === "times");
     return [...blocks].map((block) => block.read(isTimeOpen));
+  };
+  const read = () =>
+    readBlocks().map((listed) => (asksForMarks() ? { ...listed, changes: marks.read(listed.options) } : listed));
+  const showMarks = () => {
+    // Any day that Parley lists by itself is a change.
+    const listed = readBlocks().filter(({ kind, options }) => kind !== "times" || options.length > 0);
+    marks.show(asksForMarks() ? listed.map(({ options }) => options) : []);
   };
 
   for (const listed of understanding.lists) append(listed);
   const original = JSON.stringify(read());
-  const notes = renderNotes(understanding, setting.zone);
-  const element = h(".stack", renderUnused(understanding.unused), list, additions, notes);
-  return { element, read, isChanged: () => JSON.stringify(read()) !== original };
+  const notes = renderNotes(asksForMarks() ? omitPlanNote(understanding.notes) : understanding.notes, setting.zone);
+  const edits = { oninput: showMarks, onchange: showMarks, onclick: showMarks };
+  const element = h(".stack", edits, renderUnused(understanding.unused), list, additions, notes);
+  showMarks();
+  return { element, marks: marks.element, showMarks, read, isChanged: () => JSON.stringify(read()) !== original };
 }
 
 /** @param {Listed} listed @returns {Shape} */
@@ -96,7 +108,7 @@ function createBlock(listed, setting, remove) {
     fill(body, editors[getShape()].element);
   };
   const shape = select("", SHAPES, { chosen: original, onchange });
-  /** @param {boolean} isTimeOpen @returns {Api.ListRequest} */
+  /** @param {boolean} isTimeOpen @returns {Api.ListRequest & { options: Api.OptionRequest[] }} */
   const read = (isTimeOpen) => {
     const chosen = getShape();
     const isSame = chosen === original;
@@ -136,8 +148,8 @@ export const renderUnused = (parts) =>
     h("small", "Only what you see below counts. Edit it if something is missing."),
   );
 
-/** @param {Api.Understanding} understanding @param {string} zone */
-const renderNotes = ({ notes }, zone) =>
+/** @param {string[]} notes @param {string} zone */
+const renderNotes = (notes, zone) =>
   h(
     "ul",
     notes.map((note) => h("li", h("small", capitalise(note)))),

@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { capitalise, formatDays, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { fold } from "../lib/widgets.js";
 import { describeCosts, describeMeetings, getLabel, isMotion, isOnlyTime, shareOneTime } from "../room/marks.js";
+import { omitPlanNote } from "./changes.js";
 import { renderUnused } from "./lists.js";
 
 const MAX_OPTIONS = 8; // of all lists together. The rest is folded.
@@ -15,7 +16,7 @@ export function renderSummary({ understanding, timezone }) {
   const { lists, period } = understanding;
   const visible = Math.ceil(MAX_OPTIONS / lists.length);
   const hasDays = lists.some(({ options }) => options.some(({ facts }) => facts.meetings.length || facts.tasks.length));
-  const notes = listNotes(understanding).map((note) => h("li", h("small", capitalise(note))));
+  const notes = omitPlanNote(listNotes(understanding)).map((note) => h("li", h("small", capitalise(note))));
   return h(
     ".stack.understood",
     renderUnused(understanding.unused),

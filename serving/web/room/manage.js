@@ -3,6 +3,7 @@
 import { del, get, patch, path, post } from "../lib/api.js";
 import { fill, findOne, h, navigate } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
+import { hasMarks } from "../question/changes.js";
 import { createListEditor } from "../question/lists.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
 import { renderProposal } from "./proposal.js";
@@ -22,9 +23,9 @@ function createEditor(state) {
   const { understanding, question, config, rounds } = state;
   const now = rounds.at(-1)?.at ?? config.question.asked_at;
   const setting = { question, zone: config.question.timezone, now };
-  const editor = createListEditor(understanding, setting);
+  const editor = createListEditor(understanding, setting, () => hasMarks(state));
   const save = () => changeRoom(state, editor.isChanged() ? { lists: editor.read() } : { confirmed: true });
-  return { element: editor.element, save };
+  return { element: [editor.element, editor.marks], save };
 }
 
 /** @param {Room} state */
@@ -142,7 +143,7 @@ function openCloseDialog(state) {
 
 /** @param {Api.PublicDebate | null} debate That of the room, unless it is a poll. */
 function describeClosing(debate) {
-  const standIn = "Twins stand in for those who have not answered.";
+  const standIn = `Twins stand in for those who have not answered${debate ? ", but never outvote a person" : ""}.`;
   const told = "Everybody is told the result, and a chosen time is booked.";
   if (!debate) return h("p", `${standIn} ${told}`);
   const { proposal, card, notice } = debate;
