@@ -37,6 +37,7 @@ _HOW_TO_OBJECT = (
     "It goes to the mediator, an AI, and not to the group.\n"
     "Begin with /tell to let the group read a message, or with /veto if the proposal is not possible for you."
 )
+_STOPS_AGENT = "Any objection, also a private one, turns the agent's request to “stop”."
 _HOW_TO_CHALLENGE = (
     "What should change? What you write in the next five minutes is your challenge. "
     "It goes to the mediator, an AI, and not to the group. The same people then decide again, and are not told who "
@@ -113,8 +114,9 @@ def _confirm(member: BotMember, tap: Incoming, receipt: str) -> str:
 
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
-    title = (await member.call(view_room, room)).config.short_title
-    prompt = Card([title, member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal))
+    config = (await member.call(view_room, room)).config
+    blocks = [config.short_title, member.bot.spell(_HOW_TO_OBJECT), _STOPS_AGENT if config.asks_approval else ""]
+    prompt = Card(blocks, on_reply=("object", room, proposal))
     await conversation.listen(member, update, prompt, "objection", "Never mind")
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")

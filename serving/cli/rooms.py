@@ -126,6 +126,8 @@ def _describe_debate(room: models.RoomState) -> Iterator[str]:
         yield from _write_section("For you", room.you.for_you if room.status == "closed" else ())
         card = debate.card
         notes = [card.caution, card.receipt, card.warning] if card else []
+        if debate.asks_approval and card and "object" in card.buttons:
+            notes.append("Any objection, also a private one, turns the agent's request to “stop”.")
         yield from (f"\n{note}" for note in (*notes, debate.you.notice) if note)
         yield from _write_section("What your twin has against it (not shown to the group)", debate.you.reasons)
         for question in debate.you.questions:

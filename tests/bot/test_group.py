@@ -172,7 +172,7 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
     catch_up(ben)
     assert load_room(club).status == "open"
     ben.say(of_ben, "/status")
-    see(ben, of_ben, "1 of 3 have answered")
+    see(ben, of_ben, "1 of 3 have agreed")
 
     join(cleo, group)
     tap(cleo, group, "Agree")
@@ -194,7 +194,7 @@ def test_a_newcomer_takes_nobodys_place(club: Club) -> None:
     join(dan, group)
 
     ben.say(of_ben, "/status")
-    see(ben, of_ben, "0 of 4 have answered")
+    see(ben, of_ben, "0 of 4 have agreed")
 
 
 def test_whoever_is_alone_in_a_group_decides_alone(club: Club) -> None:

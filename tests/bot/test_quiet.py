@@ -26,7 +26,7 @@ def test_a_direct_chat_holds_only_what_is_private_and_no_answer_edits_the_propos
     be_told(ana, of_ana, "You have agreed")
     ben.tap(warning, "Agree")
     cleo.say(of_cleo, "/status")
-    see(cleo, of_cleo, "2 of 3 have answered", "Agree")
+    see(cleo, of_cleo, "2 of 3 have agreed", "Agree")
     assert ana.dump(group).count("Proposal: Karaoke") == 1
     cleo.tap(proposal, "Leave it to my twin")
 

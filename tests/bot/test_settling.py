@@ -32,7 +32,9 @@ def test_a_twin_agrees_for_its_person_who_alone_can_look_that_up(club: Club) -> 
 def test_whoever_is_asked_for_approval_sees_the_diff(club: Club) -> None:
     group, (ana, ben, _) = club.link_group()
     join(ana, group)
-    join(ben, group)
-    club.api.request_approval(project=club.find_project(), intention="Tidy the site.", diff="+<plan>paid</plan>")
-    assert "+<plan>paid</plan>" in see(ben, group, "Tidy the site.", "Agree").text
-    assert sum("Tidy the site." in seen.text for seen in ben.read(group)) == 1
+    of_ben = join(ben, group)
+    club.api.request_approval(project=club.find_project(), intention="Tidy __init__.py.", diff="+<plan>paid</plan>")
+    assert "+<plan>paid</plan>" in see(ben, group, "Tidy __init__.py.", "Agree").text
+    assert sum("Tidy __init__.py." in seen.text for seen in ben.read(group)) == 1
+    tap(ben, group, "Object")
+    see(ben, of_ben, "also a private one")

@@ -101,13 +101,13 @@ export const renderCautions = ({ caution, warning }, own) => [
   caution && h("p.asked-again", caution),
 ];
 
-/** @param {Api.ImpossibleLine[]} lines Those of a planner’s proposal. */
-export function renderImpossible(lines) {
+/** @param {Api.ImpossibleLine[]} lines Those of a planner’s proposal. @param {boolean} isPlain Its text is no Markdown. */
+export function renderImpossible(lines, isPlain) {
   /** @param {Api.ImpossibleLine} line */
   const renderLine = ({ text, kind, is_certain }) =>
     h(
       "li",
-      h("q", { dir: "auto" }, dropMarkup(text)),
+      h("q", { dir: "auto" }, isPlain ? text : dropMarkup(text)),
       " ",
       is_certain ? tag(`Conflicts with ${LIMITS[kind]}`, "bad") : tag(`May conflict with ${LIMITS[kind]}`, "fair"),
     );

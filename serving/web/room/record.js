@@ -5,12 +5,13 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
+import { leavesPlan } from "../question/changes.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderCautions, renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
 
 const CHALLENGED =
-  "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
+  "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again, unless that clashes with the plan.";
 const UNDONE = "The challenged decision no longer holds. The plan shows what does.";
 const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
@@ -42,7 +43,7 @@ function renderStakes({ status, is_final, result }) {
 }
 
 /** @param {Room} state @param {Proposed} debate */
-function renderDebated(state, { proposal, card, impossible, you }) {
+function renderDebated(state, { proposal, card, impossible, asks_approval, you }) {
   const isDecided = state.status === "closed" && Boolean(state.result?.winner);
   const isRejected = state.status === "closed" && !isDecided;
   return [
@@ -50,16 +51,16 @@ function renderDebated(state, { proposal, card, impossible, you }) {
     renderStakes(state),
     card.notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, card.notice),
     renderCautions(card, you),
-    renderImpossible(impossible),
+    renderImpossible(impossible, asks_approval),
     renderProposal(card, proposal),
     isDecided && [renderForYou(state.for_you), card.receipt && h("p.answered", card.receipt)],
   ];
 }
 
 /** How many have agreed, and whether that may still change. @param {Room} state @param {Api.PublicDebate} debate */
-function describeAnswers({ status, record, next_pass_at, participants }, debate) {
+function describeAnswers({ status, record, next_pass_at, turnout }, debate) {
   if (status !== "open") return record.count.replace(debate.notice, "").trim(); // The notice is shown above.
-  const agreed = debate.agreed > 0 && `Agreed so far: ${debate.agreed} of ${participants.length}.`;
+  const agreed = debate.agreed > 0 && turnout && `Agreed so far: ${turnout.answered} of ${turnout.expected}.`;
   const caution = next_pass_at && "The twins will take another look, so this may change.";
   return [agreed, caution].filter(Boolean).join(" ");
 }
@@ -78,7 +79,7 @@ export function renderOutcome(state) {
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
     debate?.proposal && h("p.count", describeAnswers(state, debate)),
-    isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
+    isBooked && !leavesPlan(state) && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),

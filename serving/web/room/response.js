@@ -18,6 +18,7 @@ import {
 import { renderDelegation } from "./ballot.js";
 
 export const AGREEMENT_IS_COUNTED = "The group sees how many agree.";
+const STOPS_AGENT = "Any objection, also a private one, turns the agent’s request to “stop”.";
 
 /**
  * @template {Api.RoomState} State
@@ -33,7 +34,8 @@ export const renderOwnNotice = (own) =>
  * It follows the whole proposal, so that nobody agrees to a part that they have not had on their screen.
  * @param {Api.RoomState & { debate: Answerable }} state @param {string} uid The reader's. @param {Action} reload
  */
-export function renderResponse({ room_id: id, debate: { proposal, card, you }, conversation }, uid, reload) {
+export function renderResponse({ room_id: id, debate, conversation }, uid, reload) {
+  const { proposal, card, you } = debate;
   const agree = async () => {
     await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { proposal: proposal.id } }).finally(reload);
     toast("You have agreed.");
@@ -46,6 +48,7 @@ export function renderResponse({ room_id: id, debate: { proposal, card, you }, c
     openFormDialog(
       "Object",
       send,
+      debate.asks_approval && h("p", STOPS_AGENT),
       renderObjectionFields(nameObjection(id, uid), you.objection, isPrivate),
       submitButton("Send my objection"),
     );
@@ -93,11 +96,7 @@ export function renderObjectionFields(draft, suggested = "", isPrivate = false) 
     draft,
     field("What should change?", box, "The group sees it with your name, unless you tick “Only to the mediator”."),
     tick("private", "Only to the mediator", "These words go to the mediator, an AI, and not to the group.", isPrivate),
-    tick(
-      "veto",
-      "Not possible for me",
-      "Nothing is adopted until you agree or leave it to your twin. The others see that somebody said this, and may guess who.",
-    ),
+    tick("veto", "Not possible for me", "Nothing is adopted until you agree or leave it to your twin."),
   );
 }
 

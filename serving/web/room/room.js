@@ -85,6 +85,7 @@ async function follow(state, refresh, signal) {
   const handleError = (error) => ([403, 404].includes(error.status) ? navigate() : ignoreRetryable(error));
   const listen = async () => {
     for await (const _ of streamEvents("get", "/rooms/{id}/events", { id: state.room_id, signal })) changed = true;
+    changed = true; // An open debate sends no event when its work is done.
   };
   addEventListener("room-changed", () => (changed = true), { signal });
   for (;;) {

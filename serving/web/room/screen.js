@@ -180,7 +180,7 @@ function createSharedParts(remove) {
       ],
     );
     const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];
-    redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
+    redraw(parts.outcome, [record, result, debate, progress, state.turnout], () => renderOutcome(state));
     const maySpeak = status === "open" && Boolean(debate?.you) && !state.is_guest;
     redraw(parts.choice, maySpeak, () => maySpeak && renderRoomChoiceOffer(state));
     const mayRemind = status === "open" && state.may_manage && state.config.wait_for_people;

@@ -21,8 +21,8 @@ export const announceChange = () => dispatchEvent(new Event("room-changed"));
 export const isActive = ({ status }) => status === "open" || status === "closed";
 
 /** @param {Api.Turnout} turnout */
-export const describeTurnout = ({ answered, expected }) =>
-  `${expected ? `${answered} of ${expected}` : answered} ${answered === 1 ? "has" : "have"} answered`;
+export const describeTurnout = ({ answered, expected, counts }) =>
+  `${expected ? `${answered} of ${expected}` : answered} ${answered === 1 ? "has" : "have"} ${counts}`;
 
 /** @param {Pick<Api.RoomSummary, "status" | "phase">} room */
 export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";

@@ -78,7 +78,7 @@ def test_a_revision_with_six_tasks_and_two_changes_takes_two_taps_and_a_screen_a
 def test_a_planners_intention_is_said_once(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
-    intention = "Rename the page “Events” to “What's on”."
+    intention = "Rename __init__.py, and delete **/*.pyc."
     llm.play(Scenario())
     dan, _ = client.create_group("page-intention", {"dan": {}, "eve": {}})
     room = client.api.request_approval(project="page-intention", intention=intention).room_id

@@ -264,8 +264,9 @@ def test_a_twin_against_offers_its_objection_in_private(
     expect(tab.record).to_contain_text("nothing is adopted")
 
     tab.continue_as(emil, f"rooms/{room}")
-    expect(tab.record).to_contain_text("is not possible for somebody")
-    expect(tab.page.get_by_role("main")).not_to_contain_text("sing")
+    expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
+    for secret in ("sing", "not possible", "answered"):
+        expect(tab.page.get_by_role("main")).not_to_contain_text(secret)
     tab.check_layout("vetoed")
     tab.press("Leave it to my twin")
     expect(tab.record).to_contain_text("left this to")
@@ -449,6 +450,9 @@ def test_a_member_unfolds_the_diff_of_a_request_for_approval(
     tab.record.get_by_text("The change in detail").click()
     expect(tab.record.get_by_text("+<title>The Long Table</title>")).to_be_visible()
     tab.check_layout("diff")
+    tab.press("Object")
+    expect(tab.page.get_by_role("dialog")).to_contain_text("also a private one")
+    tab.check_layout("request-objection")
 
 
 @pytest.mark.core
@@ -469,7 +473,8 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     tab.type("What is your name?", "Jorun")
     tab.check_layout("link-proposal")
     tab.tap("Agree")
-    expect(tab.record).to_contain_text("Agreed so far: 1 of")
+    expect(tab.record).to_contain_text("Agreed so far: 1 of 4")
+    tab.expect_text("1 of 4 has agreed")
 
     tab.page.evaluate("localStorage.clear(); sessionStorage.clear()")
     tab.page.goto(link)
