@@ -13,15 +13,19 @@ from serving.api.project_plan import (
     PlanTask,
     ShownLine,
     TaskIn,
+    TaskLabelIn,
     TaskMarkIn,
     add_task,
     call_off_meeting,
+    delete_task,
     describe_line,
     describe_task,
     get_plan,
     mark_task,
+    reword_task,
 )
 from serving.api.projects import list_projects
+from serving.bot import conversation
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.room_cards import is_shown
@@ -37,6 +41,7 @@ _MARKS = {
     **dict.fromkeys(("Accept", "Take"), (TaskMarkIn(is_mine=True), "It is your task now.")),
     "Hand back": (TaskMarkIn(is_mine=False), "The others are told, and any member can take it."),
 }
+_HOW_TO_REWORD = "What you write in the next five minutes is the new wording. All members see it in the plan."
 _CALLING_OFF = "If you call it off, everybody is told. Only a new decision can bring it back."
 _OTHERS = "Also decided. To read one, add a word of its title to /plan"
 _CHALLENGED = "This decision is being challenged, and holds meanwhile."
@@ -86,6 +91,7 @@ async def show_tasks(member: BotMember, update: Incoming, marked: str = "") -> s
             buttons[f"{word} {number}: {task.label}"] = ("mark_task", plan.project, task.id, word)
             if task in own and not task.is_done:
                 others = "decline" if task.is_offered else "hand back"
+                others = "change" if task.added_by == member.uid else others
                 buttons[f"Move or {others} {number}"] = ("show_task", plan.project, task.id)
 
         parts = {f"Your tasks in “{plan.title}”": lines[: len(own)], f"To take in “{plan.title}”": lines[len(own) :]}
@@ -103,7 +109,7 @@ def _name_next_step(task: PlanTask) -> str:
 
 
 async def show_task(member: BotMember, tap: Incoming, project: str, line: str) -> str:
-    """Show one of a person's tasks, with the buttons that move it or hand it back."""
+    """Show one of a person's tasks, with the buttons that move it, hand it back, or change one that they added."""
     task = next((task for task in (await member.call(get_plan, project)).tasks if task.id == line), None)
     if task is None:
         return OUTDATED
@@ -115,6 +121,8 @@ async def show_task(member: BotMember, tap: Incoming, project: str, line: str) -
         f"Move to {format_day(day)}": ("move_task", project, line, str(day)) for day in days
     }
     buttons["Decline it" if task.is_offered else "Hand it back"] = ("mark_task", project, line, "Hand back")
+    if task.added_by == member.uid:
+        buttons |= {"Reword it": ("ask_label", project, line), "Delete it": ("delete_task", project, line)}
     advice = f"For another day, use Reply on this message and write it like {days[0]}. The project sees any change."
     await member.screen.show(
         "tasks", {tap.id: Card([describe_task(task), advice], buttons, ("move_task", project, line))}
@@ -139,6 +147,26 @@ async def move(member: BotMember, update: Incoming, project: str, line: str, day
     await member.call(mark_task, project, line, TaskMarkIn(due=due))
     await show_tasks(member, update, line)
     return f"It is moved to {format_day(due)}."
+
+
+async def ask_label(member: BotMember, tap: Incoming, project: str, line: str) -> str:
+    """Ask for other words for a task that a person has added."""
+    prompt = Card([_HOW_TO_REWORD], on_reply=("reword_task", project, line))
+    return await conversation.listen(member, tap, prompt, "tasks", "Never mind")
+
+
+async def reword(member: BotMember, update: Incoming, project: str, line: str) -> str:
+    """Give a task the words of a message, and show it."""
+    await member.bot.store.await_words(member.uid)
+    task = await member.call(reword_task, project, line, TaskLabelIn(label=update.words))
+    return await show_tasks(member, update, task.id)
+
+
+async def delete(member: BotMember, tap: Incoming, project: str, line: str) -> str:
+    """Delete a task that a person has added, and show what is left."""
+    await member.call(delete_task, project, line)
+    await show_tasks(member, tap)
+    return "It is deleted."
 
 
 async def add_own_task(member: BotMember, update: Incoming) -> str:
@@ -177,7 +205,8 @@ def _list_meetings(plan: PlanOut) -> list[ShownLine]:
 def _list_plan_buttons(plan: PlanOut) -> dict[str, BotAction]:
     """Return what the reader of a plan may do that others may not."""
     buttons: dict[str, BotAction] = {}
-    for decision in [decision for decision in plan.decisions if decision.may_challenge][:_MAX_DECISIONS]:
+    decisions = (*plan.decisions, *plan.history)  # A one-off change can be challenged after it has passed.
+    for decision in [decision for decision in decisions if decision.may_challenge][:_MAX_DECISIONS]:
         buttons[f"Challenge: {decision.title}"] = ("ask_challenge", decision.room_id, plan.project)
     if plan.may_call_off and _list_meetings(plan):
         buttons["Call off a meeting"] = ("show_meetings", plan.project)

@@ -64,7 +64,7 @@ async def list_settled(
 def describe_fate(decision: Decision) -> str:
     """Say whether a decision holds, is being challenged, has been ended in whole or in part, or is over."""
     ended = [f"“{line.text}”" for line in decision.lines if line.state == "ended"]
-    if not decision.holding:
+    if not (decision.holding or (decision.endable and decision.challenged_in)):
         return "It no longer holds." if ended else "It is done, or has passed."
     fate = "It is being challenged, and holds meanwhile" if decision.challenged_in else "It holds"
     return f"{fate}, except for {' and '.join(ended)}" if ended else f"{fate}."

@@ -117,9 +117,11 @@ export function renderHistory(history, reading) {
 }
 
 /** @param {Api.ShownLine} line @param {Reading} reading */
-function renderFormerLine({ text, room_id, state, left_at, ended_by }, { decisions }) {
+function renderFormerLine({ id, text, room_id, state, left_at, ended_by }, { decisions, project, uid }) {
   const day = left_at && formatDate(left_at);
   const decision = decisions.get(room_id);
+  // A one-off change can be challenged after it has passed. If other lines hold, that is offered beside them.
+  const isFirst = decision?.lines.find(({ state }) => state === "holds" || state === "past")?.id === id;
   const describeEnd = () => {
     if (state === "past") return `over since ${day}`;
     if (!ended_by) return `called off on ${day}`;
@@ -130,5 +132,6 @@ function renderFormerLine({ text, room_id, state, left_at, ended_by }, { decisio
     "li.former",
     h("p", { dir: "auto" }, state === "ended" ? h("del", text) : text),
     h("small", decision && ["Decided in ", nameDecision(decision), ", "], describeEnd()),
+    decision && isFirst && renderChallenge({ ...decision, project }, uid),
   );
 }

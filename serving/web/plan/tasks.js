@@ -1,6 +1,6 @@
 // The tasks of a plan, and what the reader can do with each without a room.
 
-import { post } from "../lib/api.js";
+import { del, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise, formatNumber, formatShortDay, getViewerZone, joinParts } from "../lib/format.js";
 import {
@@ -93,7 +93,11 @@ function renderTask(task, reading) {
     "li",
     { "aria-label": label },
     h("label.tick", task.may_mark && reading.isCurrent && !awaitsAnswer && renderCheckBox(task, reading)),
-    renderLine(task, summary, reading, { holds: !is_done, wording: text, marks: renderMarks(task, reading) }),
+    renderLine(task, summary, reading, {
+      holds: !is_done,
+      wording: text,
+      marks: [renderMarks(task, reading), renderEdits(task, reading)],
+    }),
     mayMove && button(date || (due ? "Move" : "Set a date"), chooseDay, { class: "quiet due", title: "Move" }),
     awaitsAnswer &&
       actions(
@@ -124,6 +128,33 @@ function renderMarks(task, reading) {
   return !task.is_offered && button("Hand back", () => handBack(task, reading));
 }
 
+/** For whoever has added a task, unless somebody else has taken it. @param {Api.PlanTask} task @param {Reading} reading */
+function renderEdits({ id: line, label, added_by, owner }, { project: id, uid: person, reload }) {
+  if (added_by !== person || (owner && owner !== person)) return null;
+  const reword = () =>
+    openFormDialog(
+      "Reword this task",
+      (data) =>
+        put("/projects/{id}/tasks/{line}/label", { id, line, body: { label: data.get("label"), person } }).then(reload),
+      labelField(label),
+      submitButton("Save"),
+    );
+  const remove = () =>
+    openFormDialog(
+      `Delete “${capitalise(label)}”?`,
+      () => del("/projects/{id}/tasks/{line}", { id, line, person }).then(reload),
+      actions(h("button.primary.bad", "Delete the task")),
+    );
+  return [button("Reword", reword), button("Delete", remove)];
+}
+
+const labelField = (value = "") =>
+  field(
+    "What will you do?",
+    input("label", { value, required: true, maxlength: 300, dir: "auto" }),
+    "All members see it in the plan.",
+  );
+
 /** @param {Api.PlanTask} task @param {Reading} reading */
 const take = (task, { mark }) => mark(task, { is_mine: true }).then(() => toast("It is your task now."));
 
@@ -148,11 +179,7 @@ function openNewTask({ project: id, uid: person, reload }, below) {
   openFormDialog(
     { title: "New task", below },
     add,
-    field(
-      "What will you do?",
-      input("label", { required: true, maxlength: 300, dir: "auto" }),
-      "All members see it in the plan.",
-    ),
+    labelField(),
     field("By when? (optional)", input("due", { type: "date", min: getToday() })),
     submitButton("Add it"),
   );

@@ -4,7 +4,7 @@ from contextlib import closing
 
 from playwright.sync_api import expect
 
-from parley.testing import ScriptedEndpoint
+from parley.testing import Scenario, ScriptedEndpoint
 from parley.testing.server import RunningServer
 from parley.testing.waiting import wait_for
 from tests.e2e.page.tab import PHONE, Tab
@@ -47,3 +47,28 @@ def test_the_inbox_shows_a_digest_in_full_with_three_answers(
         tab.continue_as(club.cem, "inbox")
         expect(hall).to_contain_text("It is being challenged")
         expect(folder).to_contain_text("It holds.")
+
+
+def test_a_one_off_change_is_challenged_from_the_history(
+    server: RunningServer, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    fix = "Fix the link."
+    with closing(Settlers(server, llm)) as club:
+        llm.play(Scenario(content={fix: 90}, one_off=[fix]))
+        club.operator.wait_for_jobs()
+        room = club.operator.api.request_approval(project=club.id, intention=fix).room_id
+        club.agree(room, "ana", "ben")
+        club.wait_until_closed(room)
+        [settled] = club.await_digest(days=8).settled
+        assert settled.may_object
+
+        tab.open_as(club.cem, f"{server.url}/#/projects/{club.id}")
+        tab.unfold("History")
+        history = tab.page.get_by_role("region", name="Ended or over")
+        expect(history).to_contain_text(fix)
+        tab.check_layout("history-challenge")
+        tab.press("Challenge it", history)
+        tab.type("What should change?", "The old link was right.")
+        tab.press("Send my challenge")
+        tab.expect_text("Keep it as it is")
+        assert "being challenged" in club.list_digests()[0].settled[0].fate
