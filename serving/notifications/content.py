@@ -23,10 +23,11 @@ from parley.identity import sanitize_title
 from parley.options import Option
 from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.records import Value
+from parley.rooms.public_debate import STAYS, EndedLine
 from parley.rooms.summary import Closing
 from parley.schedule import span_days
 from serving.notifications.digests import SettledDecision, list_settled
-from serving.stores.plan_store import PlanStore
+from serving.stores.plan_store import PlanStore, list_ended
 from serving.stores.room_index import ListedRoom, read_listed_room
 
 _REMOVED_FROM_PROJECT = (
@@ -45,7 +46,7 @@ _PROJECT_WORDS = {
     ),
 }
 _ABOUT_DIGEST = (
-    "Your twin agreed for you, so you were not asked. You can object within a week of reading this. "
+    "Your twin agreed for you. You can object within a week of reading this. "
     "If you leave it unread for a week, your twin stops agreeing for you until you have read it."
 )
 _IF_UNEXPECTED = "If it was not you, ask the operator, and choose “Sign out everywhere else” on your account page."
@@ -154,7 +155,10 @@ async def describe_notification(
         # A proposal can be withdrawn, so no summary holds it.
         history = RoomHistory(await read_listed_room(plans.journal, room.stream))
         if history.opening:
-            if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
+            # The reader may be a guest, who gets nothing of the plan.
+            ids = [] if history.get_config().question.admits_guests else history.list_named_lines()
+            named = list_ended(await plans.load(notification.project), ids, room.asked.room) if ids else []
+            if (words := describe_debate(notification.kind, notification.person, history, timezone, named)) is None:
                 return None
             heading, text = words
     if room.summary.waiting_for in _WAITS and notification.kind in ("invited", "question", "deadline", "reopened"):
@@ -189,7 +193,7 @@ def _describe_plan_notice(notice: Notification, plan: ProjectPlan, zone: ZoneInf
     title = decision.title
     if line is None:
         heading = "Decided"
-        lines = [*(held.text for held in decision.holding), "Its question has been deleted."]
+        lines = [*(held.text for held in decision.endable), "Its question has been deleted."]
         lines += _list_choices(decision, notice.person)
     elif notice.kind in ("meeting_soon", "called_off"):
         heading = "Coming up" if notice.kind == "meeting_soon" else "Called off"
@@ -224,7 +228,7 @@ def _list_choices(decision: Decision, person: str) -> list[str]:
     """Return sentences on what a decision leaves to somebody who did not agree to it in person."""
     offered = [line.task for line in decision.holding if line.task and line.is_offered and line.owner == person]
     lines = [f"“{task.label}” is only offered to you. Accept or decline it in the plan." for task in offered]
-    return [*lines, _MAY_CHALLENGE] if person in decision.challengers and decision.holding else lines
+    return [*lines, _MAY_CHALLENGE] if person in decision.challengers and decision.endable else lines
 
 
 def _describe_challenge(plan: ProjectPlan, room: str) -> list[str]:
@@ -235,9 +239,15 @@ def _describe_challenge(plan: ProjectPlan, room: str) -> list[str]:
     return ["So the challenged lines have ended.", *ended, *restored] if ended else restored
 
 
-def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str) -> tuple[str, str] | None:
-    """Return the heading and the text for an open debate's proposal or question. None if there is none any more."""
-    debate = DebateView(Debate(history), Reader(person, insider=True), timezone).build_state()
+def describe_debate(
+    kind: str, person: str, history: RoomHistory, timezone: str, named: Sequence[EndedLine] = ()
+) -> tuple[str, str] | None:
+    """Return the heading and the text for an open debate's proposal or question. None if there is none any more.
+
+    Args:
+        named: The lines of the plan that the room is about, in words.
+    """
+    debate = DebateView(Debate(history), Reader(person, insider=True), timezone).build_state(named)
     questions = debate.you.questions if debate.you else ()
     if kind == "question" and questions:
         return "Question for you", "The group does not see this question. Your answer could change the proposal."
@@ -248,7 +258,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
 
     # Nobody agrees from here, so it is an excerpt.
     card = debate.card
-    news = [line for line in card.lines if line.is_yours or line.ended or line.mark != "kept"]
+    news = [line for line in card.lines if line.is_yours or line.ended or line.heading == STAYS or line.mark != "kept"]
     news.sort(key=lambda line: not line.is_yours)
     lines = [line.quote() for line in (card.headline, *news[:_MAX_CARD_LINES])]
     if omitted := news[_MAX_CARD_LINES:]:
@@ -321,6 +331,10 @@ def _describe_result(notification: Notification, room: ListedRoom, closing: Clos
         if summary.best_attended:
             text += " The organiser can still accept the best attended time, or offer others."
         return "No decision", text
+
+    is_about_plan = closing.question.project_context.ends and not summary.has_debate
+    if is_about_plan and not closing.ends and not all(option.keeps_plan for option in closing.adopted):
+        return "Plan unchanged", text  # The winner was not marked as a change, so it asks nothing of anybody.
 
     text = "\n".join([text, *_describe_own_part(closing, closing.winner, person, ZoneInfo(timezone))])
     if person not in (*closing.question.participants, room.asked.opened_by):

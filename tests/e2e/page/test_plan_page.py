@@ -193,6 +193,16 @@ def test_members_change_tasks_and_the_owner_calls_off_a_date(
     tab.press("Add it")
     own = tab.page.get_by_role("region", name="Your tasks")
     expect(own.locator("summary > span > span")).to_have_text(["Bins", "Book the hall", "Print the posters"])
+    expect(hall.get_by_text("Reword")).to_have_count(0)
+    tab.item("Print the posters").locator("summary").click()
+    tab.check_layout("plan-added")
+    tab.press("Reword")
+    tab.type("What will you do?", "Print the flyers")
+    tab.press("Save")
+    tab.item("Print the flyers").locator("summary").click()
+    tab.press("Delete")
+    tab.press("Delete the task")
+    expect(own.locator("summary > span > span")).to_have_text(["Bins", "Book the hall"])
     tab.page.get_by_label("Done: Bins").uncheck()
     expect(tab.item("Bins")).to_contain_text("due Fri 5 Jun")
 
@@ -302,6 +312,62 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     tab.unfold("More")
     expect(tab.page.get_by_role("button", name="Delete the question")).to_be_visible()
     expect(tab.page.get_by_role("button", name="Cancel the question")).to_have_count(0)
+
+
+def test_a_line_that_stays_is_shown_plainly(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    _, ben, _ = people = decide_launch(client, llm, "page-stays")
+    ends = [line.id for line in client.api.get_plan("page-stays").decisions[0].lines if line.text in (PRICE, FREE)]
+    llm.play(Scenario(moves=[Move("A plot costs 8 euros a year", ends=[PRICE])]))
+    room = client.decide("page-stays", "Do we charge more?", people, mode="debate", wait_for_people=True, ends=ends)
+    client.wait_for_notification(ben, f"This stays: {FREE}")
+
+    tab.open_as(ben, f"{server.url}/#/rooms/{room['room_id']}")
+    expect(tab.record.get_by_role("list", name="This stays")).to_have_text(FREE)
+    expect(tab.record.get_by_role("deletion")).to_have_text([PRICE])
+    tab.check_layout("room-stays")
+
+
+def test_without_an_llm_only_a_ticked_option_changes_the_plan(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    client = keyless_client
+    ana, ben = people = client.create_group("page-ticked", {"ana": {"a.md": "I love pizza."}, "ben": {}})
+    client.decide("page-ticked", "Dinner: pizza or tacos?", people)
+    [line] = client.api.get_plan("page-ticked").decisions[0].lines
+    marks = tab.page.get_by_role("group", name="Which options change the plan?")
+
+    tab.open_as(ana, f"{keyless_server.url}/#/ask/page-ticked/{line.id}")
+    tab.type("What should change?", "Dinner on 12 June at 19:00: sushi or curry?")
+    tab.press("Continue")
+    expect(marks).to_contain_text("whatever wins")
+    marks.get_by_label("sushi").check()
+    expect(marks).to_contain_text("Only “sushi”")
+    tab.check_layout("plan-marks")
+    tab.press("Ask the group")
+    tab.expect_text("Only “sushi” would replace")
+    room = tab.last_segment
+
+    tab.unfold("More")
+    tab.press("Change the options")
+    expect(marks.get_by_label("sushi")).to_be_checked()
+    tab.press("Add an option")
+    tab.page.keyboard.type("ramen")
+    marks.get_by_label("ramen").check()
+    tab.check_layout("poll-marks")
+    tab.press("Save")
+    tab.expect_text("Only “sushi” or “ramen” would replace")
+
+    for person in people:
+        client.api.cast_vote(room, person, option="curry")
+    expect(tab.decision).to_contain_text("the plan stays as it is")
+    expect(tab.page.get_by_role("button", name="Add to my calendar")).to_have_count(0)
+    tab.check_layout("poll-unchanged")
+    client.wait_for_notification(ben, "the plan stays as it is")
+    [told] = [notice for notice in client.api.list_notifications(ben).notifications if "plan stays" in notice.text]
+    assert (told.heading, "For you" in told.text) == ("Plan unchanged", False)
+    assert client.api.get_plan("page-ticked").decisions[0].lines == [line]
 
 
 def test_a_twins_notice_is_sent_or_dismissed(
