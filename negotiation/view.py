@@ -306,7 +306,7 @@ class RoomView:
             proposal = self._view_debate(timezone).proposal
             winner = proposal.resolution if proposal else None
         else:
-            winner = self._show_winner(result) if result else None
+            winner = self._show_winner(result) if result and not result.leaves_plan else None
         if winner is None:
             return []
 
@@ -335,6 +335,7 @@ class RoomView:
             outcome=result.outcome,
             winner=result.winner,
             adopted=result.adopted,
+            leaves_plan=result.leaves_plan,
             turnout=result.turnout,
             provisional=result.provisional,
             best_guess=result.is_best_guess,

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from copy import replace
 from graphlib import CycleError, TopologicalSorter
-from itertools import count
+from itertools import compress, count
 
 from negotiation.questions.interface import ParseRequest
 from parley.errors import RequestError
-from parley.identity import fit_title
+from parley.identity import derive_id, fit_title
 from parley.options import Facts, Option, OptionList, Task, make_option
 from parley.rooms.config import MAX_ASSIGNEES
 from parley.rooms.requests import MAX_LABEL_LENGTH, MAX_LISTS
@@ -39,8 +39,18 @@ def prepare_lists(lists: Sequence[OptionList], period: Period | None, request: P
             options.append(make_option(f"{label}\n{option.details}", option.facts))
         if listed.kind == "tasks":
             options = _complete_tasks(options, period, request)
-        prepared.append(replace(listed, name=_claim(fit_title(listed.name, 195), names), options=options))
+        prepared.append(replace(_mark_changes(listed, options), name=_claim(fit_title(listed.name, 195), names)))
     return tuple(prepared)
+
+
+def _mark_changes(listed: OptionList, options: Sequence[Option]) -> OptionList:
+    """Return a list with its prepared options. A change is another option, so no earlier vote counts for it."""
+    marks = [given.label in (listed.changes or ()) for given in dict.fromkeys(listed.options)]
+    marked = [
+        replace(option, id=derive_id("change", option.id).hex) if is_change else option
+        for option, is_change in zip(options, marks, strict=True)
+    ]
+    return replace(listed, options=marked, changes=listed.changes and [one.label for one in compress(marked, marks)])
 
 
 def _claim(name: str, taken: set[str]) -> str:

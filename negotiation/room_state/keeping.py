@@ -52,9 +52,7 @@ def describe_change(config: RoomConfig) -> str:
     marked = [list_changes(listed, config) for listed in lists if listed.options or listed.kind != "times"]
     if any(labels is not None for labels in marked):
         quoted = [f"“{label}”" for labels in marked for label in labels or ()]
-        return (
-            f"Only {' or '.join(quoted)} would replace" if quoted else "No option is marked as a change, so none ends"
-        )
+        return f"Only {' or '.join(quoted)} would replace" if quoted else "No option is marked as a change to"
 
     listed, keep = next((each, one) for each in offer_to_keep(lists) for one in each.options if one.keeps_plan)
     if listed.is_motion:

@@ -2198,7 +2198,8 @@ class PublicResult(Model):
 
     Attributes:     round: From 1. It is 0 while a debate is open, since every private answer starts a round
     too.     winner: All that is adopted, as one option. A debate has none until it closes.     adopted: Its
-    parts: in a poll, what each list picks, and each task with its owner.     provisional: The winner may be
+    parts: in a poll, what each list picks, and each task with its owner.     leaves_plan: The winner of a poll
+    about lines of the plan is not marked as a change, so it changes nothing.     provisional: The winner may be
     impossible for somebody. `pending` says why, and never whose doubt it is.     best_guess: Unknown ratings
     could change the winner.     questions: What the round asked the reader.     ruled_out: The labels of a
     poll's options that are not possible for somebody.     best_attended: If no time suits everybody, what the
@@ -2221,6 +2222,7 @@ class PublicResult(Model):
     ]
     winner: parley.options.Option | None
     adopted: list[parley.options.Option]
+    leaves_plan: bool
     turnout: parley.rooms.outcomes.Turnout | None
     provisional: bool
     best_guess: bool

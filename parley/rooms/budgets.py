@@ -1,18 +1,15 @@
 """Compare an option's costs with the budgets of its question and its project. A project's other rules are prose.
 
-A budget for a period or in total also counts the costs that the plan has. One that is paid once falls on the day of
-its decision's first meeting, or else on that of its adoption.
+A budget for a period or in total also counts the costs that the plan has.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from copy import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 from parley.attributes import PAID_ONCE, Price, PriceUnit
 from parley.context import BudgetPeriod, CitedBudget
-from parley.options import Expense, Facts, Meeting, Option, join_facts
-from parley.plan import ProjectPlan
+from parley.options import Expense, Facts, Meeting, Option
 from parley.profile.money import find_least_amount, sum_recurring
 from parley.rooms.question import RoomQuestion
 
@@ -41,28 +38,6 @@ def find_broken_budget(question: RoomQuestion, option: Option) -> str:
     return ""
 
 
-def add_spending(budget: CitedBudget, plan: ProjectPlan, now: datetime) -> CitedBudget:
-    """Return a budget with what the plan's costs take of it. Those of ended lines count no more."""
-    if budget.period == "decision":
-        return budget
-
-    present = _begin_period(budget.period, now.astimezone(UTC).date())
-    spent = {}
-    spent_in: dict[date, dict[str, Decimal]] = {present: {}}
-    for line in plan.lines.values():
-        if line.facts.costs and line.state != "ended":
-            decision = plan.get_decision(line)
-            meetings = join_facts([other.facts for other in decision.lines]).meetings  # such as the nights of a stay
-            facts = replace(line.facts, meetings=meetings)
-            each_time, once = _measure(budget, facts, len(decision.makers), now - decision.decided_at)
-            first_day = _begin_period(budget.period, _date_cost(meetings, decision.decided_at.astimezone(UTC).date()))
-            if each_time:
-                spent[line.id] = each_time
-            if once and first_day >= present:
-                spent_in.setdefault(first_day, {})[line.id] = once
-    return replace(budget, spent=spent, spent_in=spent_in)
-
-
 def _list_totals(budget: CitedBudget, facts: Facts, people: int, ends: Sequence[str]) -> Iterator[Decimal]:
     """Yield what would be spent in each period to which these facts add a cost, once the lines `ends` have gone."""
     if budget.period == "decision":
@@ -72,14 +47,16 @@ def _list_totals(budget: CitedBudget, facts: Facts, people: int, ends: Sequence[
     def add_up(amounts: Mapping[str, Decimal]) -> Decimal:
         return sum((amount for line, amount in amounts.items() if line not in ends), Decimal(0))
 
-    each_time, once = _measure(budget, facts, people)
-    own = _begin_period(budget.period, _date_cost(facts.meetings, min(budget.spent_in, default=date.min)))
+    each_time, once = measure_costs(budget, facts, people)
+    own = begin_period(budget.period, date_cost(facts.meetings, min(budget.spent_in, default=date.min)))
     for first_day in {own, *budget.spent_in}:
         if added := each_time + (once if first_day == own else 0):
             yield added + add_up(budget.spent) + add_up(budget.spent_in.get(first_day, {}))
 
 
-def _measure(budget: CitedBudget, facts: Facts, people: int, age: timedelta = timedelta()) -> tuple[Decimal, Decimal]:
+def measure_costs(
+    budget: CitedBudget, facts: Facts, people: int, age: timedelta = timedelta()
+) -> tuple[Decimal, Decimal]:
     """Return the least that some costs take of a budget in every period, and what they take once.
 
     Args:
@@ -103,11 +80,12 @@ def _measure(budget: CitedBudget, facts: Facts, people: int, age: timedelta = ti
     return each_time, once
 
 
-def _date_cost(meetings: Sequence[Meeting], adopted_on: date) -> date:
+def date_cost(meetings: Sequence[Meeting], adopted_on: date) -> date:
+    """Return the day on which a cost that is paid once falls: that of the first meeting, or else of the adoption."""
     return max(adopted_on, min((meeting.start.date() for meeting in meetings), default=adopted_on))
 
 
-def _begin_period(period: BudgetPeriod, day: date) -> date:
+def begin_period(period: BudgetPeriod, day: date) -> date:
     """Return the first day of the calendar week, month or year that has a day. A total has only one period."""
     firsts = {"week": day - timedelta(days=day.weekday()), "month": day.replace(day=1), "year": date(day.year, 1, 1)}
     return firsts.get(period, date.min)

@@ -214,7 +214,8 @@ def _join_point(point: Point, facts: Sequence[_Fact]) -> CardLine:
 def _mark_changes(lines: Sequence[CardLine], before: Sequence[CardLine]) -> list[CardLine]:
     """Return the lines with their marks, and then those that have gone. A line that resembles one is changed."""
     kept = set(lines).intersection(before)
-    gone = [line for line in before if line not in kept and line.heading != STAYS]  # That one now ends.
+    staying = {line.text for line in (*lines, *before) if line.heading == STAYS}  # Each is shown once, as it is now.
+    gone = [line for line in before if line not in kept and line.text not in staying]
     if len(gone) > _MAX_DROPPED_LINES:  # The new text is then the shorter read.
         gone = [CardLine(text=f"{len(gone)} lines of the earlier version")]
 

@@ -182,6 +182,7 @@ class PublicResult(Public):
         round: From 1. It is 0 while a debate is open, since every private answer starts a round too.
         winner: All that is adopted, as one option. A debate has none until it closes.
         adopted: Its parts: in a poll, what each list picks, and each task with its owner.
+        leaves_plan: The winner of a poll about lines of the plan is not marked as a change, so it changes nothing.
         provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
         best_guess: Unknown ratings could change the winner.
         questions: What the round asked the reader.
@@ -193,6 +194,7 @@ class PublicResult(Public):
     outcome: Outcome
     winner: Option | None
     adopted: tuple[Option, ...] = ()
+    leaves_plan: bool = False
     turnout: Turnout | None = None
     provisional: bool = False
     best_guess: bool = False

@@ -211,7 +211,7 @@ COMMON_TOOLS = {
         "reads",
         "Get open rooms and tasks, and the decided lines that hold.",
         ["project", "as_of", "history", "markdown"],
-        hints={"as_of": "", "history": "Add done, past and ended lines."},
+        hints={"as_of": "", "history": "Add former lines."},
         id="project",
     ),
     "get_brief": AgentTool(
@@ -255,7 +255,7 @@ COMMON_TOOLS = {
             "participants": "",
             "wait_for_people": "Otherwise twins decide, or only draft.",
             "closes_at": "",
-            "secret": "Show nobody's vote.",
+            "secret": "Hide all votes.",
             "ends": "IDs of the plan's lines to change.",
         },
     ),

@@ -9,6 +9,7 @@ from actors.chatting.project_context import read_conversation, search_shared_doc
 from memory.journal.project_context import ContextStore, MessageStore
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
+from negotiation.plan.spending import add_spending
 from negotiation.room_state.reader import Reader
 from negotiation.room_state.state import RoomHistory
 from parley.context import BriefedDecision, CitedBudget, ContextCitation, ProjectBriefing
@@ -18,7 +19,6 @@ from parley.identity import room_address
 from parley.iterables import take_fitting
 from parley.journal import select
 from parley.plan import Decision, PlanLine, ProjectPlan
-from parley.rooms.budgets import add_spending
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.stores.room_index import read_listed_room

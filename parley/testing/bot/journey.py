@@ -300,7 +300,7 @@ class JourneyContract:
 
         wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
         ben.say(of_ben, "/status")
-        ben.tap(see(ben, of_ben, "Proposal: Karaoke\n0 of 3 have answered", "Object"), "Object")
+        ben.tap(see(ben, of_ben, "Proposal: Karaoke\n0 of 3 have agreed", "Object"), "Object")
         assert "Darts" in see(ben, of_ben, "What should change?").text
         tap(ben, of_ben, "Never mind")
         be_told(ben, of_ben, "go to your twin again")

@@ -14,14 +14,6 @@ export const needsMarks = ({ lists }, model) => !model || lists.some(({ changes 
 export const hasMarks = ({ poll, understanding, config }) =>
   Boolean(poll?.ends.length) && needsMarks(understanding, config.model);
 
-/** Whether an option has won that is not marked as a change. @param {Room} state */
-export function leavesPlan(state) {
-  const unmarked = state.understanding.lists.flatMap(({ options, changes }) =>
-    options.filter((option) => !changes?.includes(getLabel(option))),
-  );
-  return hasMarks(state) && unmarked.some(({ id }) => state.result?.adopted.some((option) => option.id === id));
-}
-
 /** The server’s note on the lines does not follow what is ticked since. @param {string[]} notes */
 export const omitPlanNote = (notes) => notes.filter((note) => !/ lines? of the plan$/.test(note));
 

@@ -5,7 +5,6 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
-import { leavesPlan } from "../question/changes.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderCautions, renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
@@ -79,7 +78,7 @@ export function renderOutcome(state) {
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
     debate?.proposal && h("p.count", describeAnswers(state, debate)),
-    isBooked && !leavesPlan(state) && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
+    isBooked && !result?.leaves_plan && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),

@@ -2,10 +2,11 @@
 
 import pytest
 
+from negotiation.plan.spending import add_spending
 from parley.attributes import Price
 from parley.context import BudgetPeriod, CitedBudget, ProjectBudget, ProjectContext
 from parley.options import Expense, Facts, make_option
-from parley.rooms.budgets import add_spending, find_broken_budget
+from parley.rooms.budgets import find_broken_budget
 from tests.fakes.room_people import make_config
 from tests.unit.negotiation.club import CONCERT, MEMBERS, Club
 

@@ -7,10 +7,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from negotiation.corrections import read_correction
 from negotiation.questions.interface import ParseRequest
 from negotiation.questions.llm import read_question
 from negotiation.questions.understanding import describe_understanding
 from negotiation.room_state.keeping import describe_change
+from offline.questions.parser import OfflineQuestionParser
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.options import KEEP_AS_IT_IS, OptionList, make_option
 from parley.profile.tastes import Preference
@@ -98,6 +100,14 @@ async def test_without_an_llm_any_other_winner_leaves_the_plan_as_it_is(
     assert (result.winner.label, result.ends) == ("No change", ())
     assert "the plan stays as it is" in (await group.read(room, "ana")).record.headline
     assert [(line.text, line.state) for line in (await group.world.read_plan()).lines.values()] == [("Hymn", "holds")]
+
+
+async def test_an_option_that_is_marked_as_a_change_later_is_a_new_one(group: Group) -> None:
+    room = await open_room(group, PLACE, ends=[LINE])
+    config = (await group.get_history(room)).get_config()
+    lists = await read_correction(config, [ListRequest(**PLACE, changes=["Park"])], OfflineQuestionParser())
+
+    assert [option in config.question.options for option in lists[0].options] == [False, True]
 
 
 def test_only_an_option_can_be_marked_as_a_change() -> None:
