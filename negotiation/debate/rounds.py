@@ -113,7 +113,7 @@ class DebateRound:
             closed_by = self._find_close_reason(debate, waiting)
             return await self._check_plan(RoundEnd(waiting, closed_by))
 
-        if proposal.resolution.id == result.winner.id:
+        if proposal.resolution.ends == result.winner.ends:  # An erasure changes facts, so IDs cannot be compared.
             return ending
         if not self.twins.briefing.list_fixed().isdisjoint(proposal.resolution.ends):
             return await self._check_plan(RoundEnd(Result(outcome="outdated"), ending.closed_by))
