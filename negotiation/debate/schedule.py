@@ -126,9 +126,12 @@ def find_renewal(debate: Debate) -> datetime | None:
 
 
 def has_failed(debate: Debate) -> bool:
-    """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
+    """Return whether the debate has come to rest after a failure of the mediator, or without a proposal.
+
+    Everybody may know that, so a pass with a private cause changes nothing until it begins.
+    """
     history = debate.history
-    if history.status != "open" or history.waiting_for or is_pass_due(debate) or find_next_pass(debate):
+    if history.status != "open" or history.waiting_for or is_pass_due(debate) or announce_next_pass(debate, None):
         return False
     return debate.phase in (Phase.FAILED, Phase.OVER_BUDGET, Phase.BLOCKED)
 

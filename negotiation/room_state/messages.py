@@ -53,7 +53,11 @@ def write_position(history: RoomHistory, person: str, text: str) -> Message:
     for message in history.conversation.list_messages():
         if (message.kind, message.person, message.text, message.by_twin) == ("position", person, text, False):
             return message
-    return Message(kind="position", id=_derive_next_id(history, person, text), person=person, text=text)
+
+    # Anybody can compute such an ID, so it must not count what they have told the mediator.
+    posted = sum(said.is_own and said.person == person for said in history.conversation.messages)
+    id = derive_id("position", history.get_config().question.room, person, posted, text)
+    return Message(kind="position", id=str(id), person=person, text=text)
 
 
 def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str | None) -> WordsConfided:
@@ -118,7 +122,7 @@ def _count_written(history: RoomHistory, person: str) -> int:
 
 
 def _derive_next_id(history: RoomHistory, person: str, text: str) -> str:
-    """Derive the ID of a person's next message.
+    """Derive the ID of a person's next words for the mediator.
 
     Concurrent duplicates share an ID. The same text sent later gets a new one.
     """
