@@ -7,16 +7,17 @@ from contextlib import nullcontext
 from tests.histories.debate.machine import DebateMachine
 from tests.histories.defects import DEFECTS
 from tests.histories.plan.machine import PlanMachine
+from tests.histories.planner.machine import PlannerMachine
 from tests.histories.poll.machine import PollMachine
 
 _BATCH = 50
-_MACHINES = {"debates": DebateMachine, "polls": PollMachine, "plans": PlanMachine}
+_MACHINES = {"debates": DebateMachine, "polls": PollMachine, "plans": PlanMachine, "planners": PlannerMachine}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m tests.histories", description=__doc__)
     parser.add_argument(
-        "rooms", choices=_MACHINES, help="debates include planners' proposals, and plans have several rooms"
+        "rooms", choices=_MACHINES, help="debates include planners' proposals, and the last two have several rooms"
     )
     parser.add_argument("--histories", type=int, default=3000)
     parser.add_argument("--seed", type=int, default=0, help="of the first batch; each further one takes the next")

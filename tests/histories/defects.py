@@ -1,7 +1,7 @@
 """Defects to plant, to show that the machines find them. Each gives a patch."""
 
 from collections.abc import Callable, Generator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from copy import replace
 from functools import partial
 from typing import Any
@@ -9,37 +9,42 @@ from unittest.mock import AsyncMock, patch
 
 from actors.representing.judging.workload import WorkChecker
 from negotiation.debate import count
+from negotiation.debate.approval import answer_request, is_remembered
+from negotiation.debate.plan_check import PlanCheck
 from negotiation.debate.rounds import DebateRound
+from negotiation.debate.schedule import find_next_pass, has_failed
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
 from negotiation.poll.answers import Answers
 from negotiation.poll.rounds import PollRound
 from negotiation.poll.state import Poll
+from negotiation.room_state import messages
 from negotiation.room_state.conversation import Conversation
 from negotiation.room_state.deadline import is_closing
-from negotiation.room_state.journal import RoomJournal
 from negotiation.room_state.state import RoomHistory, apply_event
 from negotiation.twins.panel import Panel, RoundContext
+from negotiation.view import RoomView
+from parley.errors import LlmError
 from parley.events.project import PlanAmended
 from parley.events.room import ProposalMade, Submitted
 from parley.identity import project_address
 from parley.journal import select
 from parley.ledger import Ledger
+from parley.options import Option
 from parley.profile.work import Capacity
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import TwinVerdicts
 from scenarios.library.in_memory.journal import InMemoryJournal
 from tests.histories.plan.system import PROJECT, System
 
-_find_stance = count.find_stance
 _is_vetoed = count.is_vetoed
+_is_impossible = count.is_impossible
+_update_ends = PlanCheck.update_ends
 _record = Debate._record
 _add = Conversation._add
 _judge = Panel.judge
 _apply = Answers.apply
 _delete = System.delete
-_read = Ledger.read
-_read_ledger = RoomJournal.read_ledger
 
 
 async def _judge_without_memory(panel: Panel, person: str, question: Any, draft: Any, before: Any = None) -> Any:
@@ -55,9 +60,8 @@ def _carry_agreement_over(debate: Debate, person: str) -> Any:
     return replace(last, proposal=debate.resolution_id) if isinstance(last, Agreed) else last
 
 
-def _forget_earlier_objections(debate: Any, person: str) -> str:
-    has_earlier = person in debate.answers and count.find_response(debate, person) == "none"
-    return "for" if has_earlier else _find_stance(debate, person)
+def _forget_earlier_objections(debate: Any, person: str) -> bool:
+    return count.find_response(debate, person) == "objected"
 
 
 @contextmanager
@@ -92,8 +96,7 @@ def _delete_with_lines(system: System, room: str) -> None:
             system._journal.overwrite(replace(stored, event=emptied))
 
 
-def _revive_replaced(decision: Any, challenged: Any, plan: Any) -> Any:
-    replaced = [line for line in plan.lines.values() if line.ended_by == challenged.room_id]
+def _revive_replaced(decision: Any, replaced: Any, plan: Any) -> Any:
     return replace(decision, lines=[replace(line, state="holds", ended_by=None) for line in replaced])
 
 
@@ -101,17 +104,17 @@ def _open_tasks_of_leavers(ledger: Ledger, entry: Any) -> Any:
     return [replace(line, state="holds") for line in ledger._lines.values() if line.owner == entry.member]
 
 
-def _hold_all(ledger: Ledger, now: Any) -> Any:
-    """Return a plan in which ended lines seem to hold."""
-    plan = _read(ledger, now)
-    decisions = [replace(each, lines=[replace(line, state="holds") for line in each.lines]) for each in plan.decisions]
-    return replace(plan, decisions=decisions)
+async def _trust_old_ends(_: PlanCheck, proposal: Any) -> Any:
+    return proposal
 
 
-async def _read_ledger_without_history(journal: RoomJournal) -> Ledger:
-    ledger = await _read_ledger(journal)
-    ledger.read = partial(_hold_all, ledger)
-    return ledger
+@contextmanager
+def _end_lines_that_are_gone() -> Generator[None]:
+    with (
+        patch.object(PlanCheck, "update_ends", _trust_old_ends),
+        patch("negotiation.closing._has_lost_lines", return_value=False),
+    ):
+        yield
 
 
 def _count_all_as_answered(debate: Debate) -> Any:
@@ -125,6 +128,44 @@ def _forget_objections_on_restart(history: RoomHistory, stored: Any) -> None:
             stored, event=replace(stored.event, submission=replace(stored.event.submission, is_veto=False))
         )
     apply_event(history, stored)
+
+
+def _let_twins_stand_in(debate: Debate, person: str) -> bool:
+    return count.find_stance(debate, person) == "for"
+
+
+def _count_only_the_majority(debate: Debate, people: Any) -> bool:
+    return 2 * count.count_agreed(debate) > len(people)
+
+
+def _trust_any_twin(debate: Debate, person: str) -> bool:
+    return count.find_response(debate, person) in ("agreed", "settled", "delegated")
+
+
+def _forget_withdrawn(debate: Any, decision: Any, now: Any) -> bool:
+    return not (debate and debate.history.is_cancelled) and is_remembered(debate, decision, now)
+
+
+def _answer_as_first(debate: Any, decision: Any, **_: bool) -> Any:
+    return answer_request(debate, decision)
+
+
+async def _find_nothing_in_an_outage(check: PlanCheck, proposal: Any) -> Any:
+    with suppress(LlmError):
+        return await _update_ends(check, proposal)
+    return proposal
+
+
+def _see_own_vetoes(debate: Debate) -> bool:
+    return _is_impossible(debate) or bool(count.list_own_vetoers(debate))
+
+
+def _count_private_words(history: RoomHistory, person: str, text: str) -> Any:
+    return replace(messages.write_position(history, person, text), id=messages._derive_next_id(history, person, text))
+
+
+def _wait_for_any_pass(debate: Debate) -> bool:
+    return has_failed(debate) and not find_next_pass(debate)
 
 
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
@@ -147,7 +188,8 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "deadline-cuts-reading-short": partial(patch, "negotiation.room_state.deadline._READING_SHARE", 0),
     "agreement-outlives-its-text": partial(patch.object, Debate, "_select_answer", _carry_agreement_over),
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
-    "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
+    "objection-lapses": partial(patch.object, count, "has_objected", _forget_earlier_objections),
+    "twins-outvote-a-person": partial(patch.object, count, "list_objectors", lambda _: []),
     "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
     "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),
     "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_rejection", lambda *_: None),
@@ -158,12 +200,12 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "leaver-keeps-tasks": partial(patch.object, Ledger, "_list_bound", lambda *_: []),
     "challenge-revives": partial(patch, "negotiation.plan.adoption._restore_replaced", _revive_replaced),
     "leaving-opens-tasks": partial(patch.object, Ledger, "_list_bound", _open_tasks_of_leavers),
-    "closing-ignores-ends": partial(patch.object, RoomJournal, "read_ledger", _read_ledger_without_history),
+    "closing-ignores-ends": _end_lines_that_are_gone,
     "closings-are-not-fenced": partial(patch.object, InMemoryJournal, "_has_stale_plan", lambda *_: False),
     "closing-trusts-old-plan": partial(patch.object, RoundContext, "is_outdated", AsyncMock(return_value=False)),
     "hours-are-per-room": partial(patch.object, WorkChecker, "_list_booked", lambda *_: []),
     "dues-are-per-room": partial(patch, "actors.representing.judging.facts.list_booked", lambda *_: []),
-    "budget-is-per-room": partial(patch, "serving.workers.project_context.measure_spending", lambda *_: {}),
+    "budget-is-per-room": partial(patch, "serving.workers.project_context.add_spending", lambda budget, *_: budget),
     "silence-binds": partial(patch, "negotiation.debate.rounds.list_answered", _count_all_as_answered),
     "result-is-not-told": partial(patch, "serving.notifications.rules._announce", lambda *_: []),
     "restart-forgets-vetoes": partial(
@@ -171,4 +213,27 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     ),
     "weeks-run-together": partial(patch.object, Capacity, "number_period", lambda *_: 0),
     "waking-closes-rooms": partial(patch, "negotiation.closing.is_postponed_by", lambda *_: False),
+    # A planner needs a yes
+    "silence-is-a-yes": partial(patch.object, count, "_says_yes", _let_twins_stand_in),
+    "majority-overrules-objection": partial(patch.object, count, "_has_yes", _count_only_the_majority),
+    "failed-check-clears": partial(patch.object, count, "list_pending", lambda *_: []),
+    "absent-twin-says-yes": partial(patch.object, count, "_says_yes", _trust_any_twin),
+    "twins-forget-refusals": partial(patch, "negotiation.rooms.note_refusal", lambda *_: None),
+    "withdrawal-ends-a-request": partial(patch, "serving.api.approvals.is_remembered", _forget_withdrawn),
+    "one-go-lasts-for-ever": partial(patch, "serving.api.approvals.is_remembered", lambda *_: True),
+    "repeat-ignores-challenge": partial(patch, "serving.api.approvals.answer_request", _answer_as_first),
+    # The card
+    "card-omits-ends": partial(patch.object, RoomHistory, "list_named_lines", lambda _: []),
+    "new-ends-keep-agreements": partial(
+        patch.object, Option, "with_ends", lambda option, ends: replace(option, ends=sorted(ends))
+    ),
+    "outage-finds-no-contradiction": partial(patch.object, PlanCheck, "update_ends", _find_nothing_in_an_outage),
+    # A private objection
+    "own-veto-is-public": partial(patch.object, count, "is_impossible", _see_own_vetoes),
+    "private-pause-is-public": partial(
+        patch, "negotiation.view.announce_next_pass", lambda debate, _: find_next_pass(debate)
+    ),
+    "rounds-are-public": partial(patch.object, RoomView, "_shows_round", lambda *_: True),
+    "id-counts-private-words": partial(patch, "negotiation.debate.commands.write_position", _count_private_words),
+    "private-words-hide-a-failure": partial(patch, "negotiation.debate.view.has_failed", _wait_for_any_pass),
 }

@@ -36,6 +36,7 @@ def close_during_a_revision(room: DebateMachine) -> None:
 
 def revise_after_a_veto(room: DebateMachine) -> None:
     room.object(who=0, is_private=True, is_veto=True, intents=[Intent("reprice")])
+    room.agree(slice(1, None))
     room.close()
 
 
@@ -55,6 +56,11 @@ def withdraw_the_cause_of_a_revision(room: DebateMachine) -> None:
 def comment_without_a_budget(room: DebateMachine) -> None:
     room.fail("budget", who=0)
     room.comment(who=0)
+
+
+def object_after_a_failure(room: DebateMachine) -> None:
+    room.comment(who=0, intents=[Intent("fail")])
+    room.object(who=1, is_private=True, is_veto=False, pauses=False)
 
 
 def comment_again_soon(room: DebateMachine) -> None:
@@ -80,7 +86,6 @@ def close_after_an_untold_limit(room: DebateMachine) -> None:
 
 
 def object_to_the_first_version(room: DebateMachine) -> None:
-    room.change_taste(who=1, dish="curry", rating=2)
     room.object(who=0, is_private=False, is_veto=False, intents=[Intent("reprice")])
     room.close()
 
@@ -109,12 +114,14 @@ def leak(where: str) -> Callable[[DebateMachine], None]:
         ("typo-cancels-agreements", correct_a_typo, "took down a resolution"),
         ("only-the-last-answer-counts", withdraw_the_cause_of_a_revision, "an agreement is lost"),
         ("nobody-is-told", comment_without_a_budget, "never reached the mediator"),
+        ("private-words-hide-a-failure", object_after_a_failure, "never reached the mediator"),
         ("pause-never-grows", comment_again_soon, "before its pause was over"),
         ("opener-pays-for-all", lambda room: room.comment(who=0), "pays for a pass"),
         ("deadline-cuts-reading-short", revise_before_the_deadline, "closed early"),
         ("agreement-outlives-its-text", change_the_price, "holds for another text"),
         ("closing-trusts-old-checks", close_after_an_untold_limit, "check that is older than a limit"),
         ("objection-lapses", object_to_the_first_version, "the count gives undecided"),
+        ("twins-outvote-a-person", object_to_the_first_version, "the count gives undecided"),
         ("struck-lines-stay", leak("explanation"), "which is not theirs"),
         ("copies-pass", leak("copies"), "which is not theirs"),
         ("vetoed-text-is-posted", propose_what_is_vetoed, "which is blocked"),

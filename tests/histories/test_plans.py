@@ -71,6 +71,7 @@ def challenge_a_change(club: PlanMachine) -> None:
 def veto_before_a_crash(club: PlanMachine) -> None:
     club.propose([RULE])
     club.object(0, who=2, is_veto=True)
+    club.agree(0, slice(2))
     club.close(0, crash=1)
 
 
@@ -108,3 +109,13 @@ def test_a_planted_defect_is_found(defect: str, story: Story, violation: str) ->
     play(story)
     with DEFECTS[defect](), pytest.raises(AssertionError, match=violation):
         play(story)
+
+
+def test_an_erasure_makes_no_new_version_of_a_proposal() -> None:
+    def story(club: PlanMachine) -> None:
+        club.propose([TASK])
+        club.leave(0, is_erased=True)
+        club.close(0)
+        assert "room adopted" in club.referee.seen
+
+    play(story)

@@ -6,6 +6,8 @@ from typing import NamedTuple
 
 from pydantic_core import to_json
 
+from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.state import Debate
 from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.events.room import PassEnded, PassStarted, ProposalMade, RoundFailed
@@ -167,9 +169,11 @@ class Referee:
         assert not group.waits or now <= self._find_deadlines()[1] + _SECOND, "the room outlasted its deadline"
         if state.progress.waiting_for:
             return
-        if state.progress.next_pass_at:
-            assert state.progress.next_pass_at >= now, "a pass is overdue"
-            is_soon = state.progress.next_pass_at <= now + self.find_longest_pause()
+        assert state.winner is None, "an open debate has a winner"
+        assert len(state.progress.rounds) == len(self._history.closings), "an open debate publishes a count"
+        if pass_at := find_next_pass(Debate(self._history)):  # No reader is told of one that has a private cause.
+            assert pass_at >= now, "a pass is overdue"
+            is_soon = pass_at <= now + self.find_longest_pause()
             assert is_soon or self.shown is None, "the pause is long"
             return
 
@@ -178,7 +182,7 @@ class Referee:
         if self.shown is None:
             assert state.debate.has_failed or self._history.list_open_questions(), "no proposal, and nothing is done"
             return
-        assert state.debate.proposal.is_vetoed == group.is_vetoed(self.shown), "a veto is lost or invented"
+        assert state.debate.proposal.is_vetoed == group.is_impossible(self.shown), "a veto is lost or invented"
         if group.waits and not self._has_missed_check():
             assert not group.is_agreed(self.shown), "the room waits for nobody"
 
@@ -304,6 +308,7 @@ class Referee:
         for closing in self._history.closings:
             self.adopted |= find_words(closing.result.winner.details if closing.result.winner else "")
 
+        self.promises.note_versions()
         if state.debate and state.status == "open":
             self.promises.check_agreements(state, self.shown)
         self._check_state(view.reader, state)

@@ -68,6 +68,7 @@ class Person:
         position: The word in their twin's position. Empty if it says nothing.
         guess: The word in what it guesses instead.
         secret: The word in its note. Empty if it tells the mediator nothing, not even their limits.
+        hidden: The texts that a withdrawal has taken along, and with them any agreement.
         is_possible: What they have said of a text, when they were asked about a limit.
         checks: Their twin's checks of each text, oldest first.
         has_missed_check: It failed the last time that it was asked for one.
@@ -81,6 +82,7 @@ class Person:
     guess: str = ""
     secret: str = ""
     answers: list[Answer] = field(default_factory=list)
+    hidden: set[Text] = field(default_factory=set)
     is_possible: dict[tuple[Text, str], bool] = field(default_factory=dict)
     checks: dict[Text, list[Checked]] = field(default_factory=dict)
     has_missed_check: bool = False
@@ -103,9 +105,10 @@ class Person:
 
         A text that comes back after somebody has agreed to another brings back their answer to it.
         """
-        if self.answers and self.answers[-1].kind != "agreed":
-            return self.answers[-1]
-        return next((answer for answer in reversed(self.answers) if text and answer.text == text), Answer("none"))
+        answers = [answer for answer in self.answers if answer.kind != "agreed" or answer.text not in self.hidden]
+        if answers and answers[-1].kind != "agreed":
+            return answers[-1]
+        return next((answer for answer in reversed(answers) if text and answer.text == text), Answer("none"))
 
     def find_response(self, text: Text | None) -> str:
         return self.find_answer(text).kind
@@ -135,12 +138,13 @@ class Person:
         """Whether they have answered that a text is not possible. That outlasts the limit in question."""
         return any(asked == text and not is_possible for (asked, _), is_possible in self.is_possible.items())
 
-    def vetoes(self, text: Text) -> bool:
-        return (
-            self.find_answer(text).is_veto
-            or self.has_refused(text)
-            or self.is_barred(text, self.get_check(text).limits)
-        )
+    def cannot_have(self, text: Text) -> bool:
+        return self.has_refused(text) or self.is_barred(text, self.get_check(text).limits)
+
+    def says_yes(self, text: Text) -> bool:
+        """Whether they have agreed, or left it to a twin that is not against it."""
+        is_left = self.find_response(text) == "delegated" and text in self.checks
+        return self.find_response(text) == "agreed" or (is_left and self.find_stance(text) != "against")
 
     def doubts(self, text: Text) -> bool:
         bearing = [limit for limit in self.get_check(text).limits if limit.dish == text.dish]
@@ -186,16 +190,40 @@ class Group:
     def list_seated(self) -> list[Person]:
         return [self.people[uid] for uid in self.seated]
 
+    def is_impossible(self, text: Text) -> bool:
+        """Whether a limit stands in its way. That is public, and a person's own veto is not."""
+        return any(self.people[uid].cannot_have(text) for uid in (*self.seated, *self.removed))
+
     def is_vetoed(self, text: Text) -> bool:
-        return any(self.people[uid].vetoes(text) for uid in (*self.seated, *self.removed))
+        answers = [self.people[uid].find_answer(text) for uid in (*self.seated, *self.removed)]
+        return self.is_impossible(text) or any(answer.is_veto for answer in answers)
 
     def count(self, text: Text) -> Literal["undecided", "best guess", "decided"]:
-        """It is adopted if nobody vetoes it and more are for it than against. The unknown may make that a guess."""
+        """It is adopted if nobody vetoes it and more are for it than against. The unknown may make that a guess.
+
+        Twins never outvote a person: beside an objection, only those are for it who have agreed.
+        """
+        if self.is_plan:
+            return "decided" if self._has_yes(text) and not self.is_vetoed(text) else "undecided"
+
+        responses = [person.find_response(text) for person in self.list_seated()]
         stances = [person.find_stance(text) for person in self.list_seated()]
         in_favour, against, unknown = map(stances.count, ("for", "against", "unknown"))
+        if "objected" in responses:
+            in_favour = responses.count("agreed")
         if self.is_vetoed(text) or in_favour <= against:
             return "undecided"
         return "decided" if in_favour > against + unknown else "best guess"
+
+    def _has_yes(self, text: Text) -> bool:
+        """Whether more than half say yes to a planner, nobody objects, and the others' twins have no doubt."""
+        people = self.list_seated()
+        others = [person for person in people if not person.says_yes(text)]
+        if any(one.find_response(text) == "objected" or one.doubts(text) or text not in one.checks for one in others):
+            return False
+        if any(person.find_stance(text) == "against" for person in others):
+            others = [person for person in people if person.find_response(text) != "agreed"]
+        return 2 * len(others) < len(people)
 
     def is_agreed(self, text: Text) -> bool:
         """Whether all have come and answered, somebody is for it, and nobody is against it."""

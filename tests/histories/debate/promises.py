@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
+from negotiation.debate.state import Debate
 from negotiation.room_state.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.events.room import PassStarted, ProposalMade
@@ -63,6 +64,14 @@ class Promises:
 
     # 3. An agreement outlives everything but a change of its resolution.
 
+    def note_versions(self) -> None:
+        """Tell the model which texts are hidden by now. `check_withdrawal` says which ones may be."""
+        if self._void:
+            posted = [version.resolution for version in Debate(self._history).versions]
+            hidden = set(self._group.texts) - {read_text(one.label, one.details, one.facts) for one in posted}
+            for person in self._group.people.values():
+                person.hidden = hidden
+
     def check_agreements(self, state: RoomState, shown: Text | None) -> None:
         agreed = sum(person.find_response(shown) == "agreed" for person in self._group.list_seated())
         assert state.debate.agreed <= agreed, "an agreement holds for another text"
@@ -114,11 +123,12 @@ class Promises:
         if view.reader.person not in self._absent | {group.words[word].person for word in unread}:
             assert not state.debate.you.notice, "somebody is told of unread words, but has none"
 
-        if state.progress.next_pass_at or state.progress.waiting_for:  # A pass is coming.
-            return
         for uid in {group.words[word].person for word in unread if word not in self._system.mediator.heard}:
-            own = view.show_to(Reader(uid, insider=True, is_guest=uid in group.guests)).build_state().debate.you
-            assert own.notice, f"words of {uid} never reached the mediator, and nobody was told"
+            own = view.show_to(Reader(uid, insider=True, is_guest=uid in group.guests)).build_state()
+            is_pass_coming = own.progress.next_pass_at or own.progress.waiting_for
+            assert is_pass_coming or own.debate.you.notice, (
+                f"words of {uid} never reached the mediator, and nobody was told"
+            )
 
     def _list_unread(self) -> list[str]:
         group = self._group

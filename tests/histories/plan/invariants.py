@@ -76,5 +76,11 @@ class Referee:
         what = "challenge" if room.challenges else "room"
         self.seen.add(f"{what} adopted" if is_adopted else f"{what} undecided: {obstacle or 'no proposal'}")
 
+    async def list_added(self, room: Room) -> list[str]:
+        """Return the words of the lines that a room has added."""
+        lines = (await self._system.read_plan()).lines
+        self._check_history(lines)
+        return [re.findall(r"zq\d+", line.text)[0] for line in lines.values() if line.room_id == room.id]
+
     async def check_told(self, room: Room) -> None:
         assert room.challengers <= await self._system.list_told(room.id), "a member who did not answer is not told"

@@ -101,6 +101,7 @@ class PlanMachine(RoomMachine):
             for person in self.club.members[people]:
                 self._run(self.system.submit(room.id, Agree(person, proposal)))
                 room.answers[person] = "agrees"
+                room.asked_again.discard(person)
             self._run(self._run_until_idle(room, crash))
 
     @_has_open_room
@@ -233,7 +234,8 @@ class PlanMachine(RoomMachine):
     ) -> None:
         """Run a room until it rests, perhaps with a crash, and with a `rival` who acts as it closes."""
         system = self.system
-        was_adoptable = await self._find_proposal(room) and not self.club.find_obstacle(room, system.clock.now())
+        proposal = await self._find_proposal(room)
+        was_adoptable = proposal and not self.club.find_obstacle(room, system.clock.now())
         rivals = [rival] if rival else []
         if crash is None or not await system.run(room.id, crash, rivals, is_early=is_early):
             assert await system.run(room.id, None, rivals, is_early=is_early), "the room does not come to rest"
@@ -241,16 +243,23 @@ class PlanMachine(RoomMachine):
 
         history = await system.read(room.id)
         assert history.status == "closed" or (room.is_open and history.status == "open"), "the room has a wrong status"
+        if room.is_open and (latest := Debate(history).checked) and latest.resolution.ends != self._list_ends(room):
+            self.club.drop_gone_ends(room)
+            self.referee.seen.add("asked again")
+            was_adoptable = False
         if room.is_open and history.status == "closed":
             is_adopted = bool(history.list_adopted())
             self.referee.check_closing(room, is_adopted=is_adopted, was_adoptable=bool(was_adoptable))
             room.is_open = False
             if room.challenges:
-                self.club.resolve_challenge(room, is_kept=is_adopted)
+                self.club.resolve_challenge(room, await self.referee.list_added(room), is_kept=is_adopted)
             elif is_adopted:
                 self.club.adopt(room)
                 await self.referee.check_told(room)
         await self.referee.check_plan()
+
+    def _list_ends(self, room: Room) -> tuple[str, ...]:
+        return () if room.challenges else tuple(sorted(self.referee.ids[line] for line in room.ends))
 
     async def _find_proposal(self, room: Room) -> str | None:
         """Return the ID of the proposal that people can read."""
@@ -260,6 +269,7 @@ class PlanMachine(RoomMachine):
     def _object(self, room: Room, person: str, *, is_veto: bool) -> Object:
         """Note an objection in the model, and return its command. No further one takes a veto back."""
         room.answers[person] = "vetoes" if is_veto or room.answers.get(person) == "vetoes" else "objects"
+        room.asked_again.discard(person)
         return Object(person, f"No, for reason {next(self._numbers)}.", is_private=True, is_veto=is_veto)
 
     def _write(self, point: Point) -> Line:

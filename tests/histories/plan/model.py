@@ -4,6 +4,7 @@ Each line has a made-up word, by which it is found in the product's plan.
 """
 
 from collections import Counter
+from collections.abc import Collection
 from copy import replace
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
@@ -50,7 +51,9 @@ class Room:
 
     Attributes:
         answers: Each member's last one.
+        asked_again: Whose objections are to an earlier version.
         challengers: Who may challenge what it has adopted.
+        agreed: Who agreed to that in person.
         replaced: The lines that its adoption has ended.
     """
 
@@ -61,7 +64,9 @@ class Room:
     answers: dict[str, Literal["agrees", "objects", "vetoes"]] = field(default_factory=dict)
     is_open: bool = True
     is_deleted: bool = False
+    asked_again: set[str] = field(default_factory=set)
     challengers: set[str] = field(default_factory=set)
+    agreed: set[str] = field(default_factory=set)
     replaced: list[Line] = field(default_factory=list)
 
 
@@ -106,7 +111,9 @@ class Club:
             return "a limit"
         if any(line.meets_at and line.meets_at <= now for line in room.lines):
             return "a meeting that has begun"
-        return "objections" if 2 * answers.count("objects") >= len(answers) else ""
+        keepers = room.challenges.agreed.intersection(self.members) - room.answers.keys() if room.challenges else ()
+        is_outvoted = answers.count("objects") < answers.count("agrees") + len(keepers)  # by people, and never by twins
+        return "objections" if "objects" in answers and not is_outvoted else ""
 
     def may_challenge(self, room: Room, person: str, now: datetime) -> bool:
         has_begun = any(line.meets_at and line.meets_at <= now for line in self.lines if line.room == room.id)
@@ -116,7 +123,8 @@ class Club:
 
     def adopt(self, room: Room) -> None:
         room.replaced = [line for line in room.ends if line.state == "holds"]
-        room.challengers = set(self.members) - room.answers.keys()
+        room.agreed = {person for person, answer in room.answers.items() if answer == "agrees"}
+        room.challengers = set(self.members) - (room.answers.keys() - room.asked_again)
         for line in room.replaced:
             line.state = "ended"
         for line in room.lines:
@@ -124,15 +132,32 @@ class Club:
             is_offered = owner is not None and room.answers.get(owner) != "agrees"
             self.lines.append(replace(line, room=room.id, owner=owner, is_offered=is_offered))
 
-    def resolve_challenge(self, room: Room, *, is_kept: bool) -> None:
-        """Unless they are kept, end the challenged lines. If that ends any, add anew what they had replaced."""
+    def drop_gone_ends(self, room: Room) -> None:
+        """Make a new version, which ends no line that has gone. Agreements do not hold for it."""
+        ends = [line for line in room.ends if line.state not in ("ended", "done")]
+        assert ends != room.ends, "a proposal has changed without a cause"
+        room.ends = ends
+        room.answers = {person: answer for person, answer in room.answers.items() if answer != "agrees"}
+        room.asked_again = set(room.answers)
+
+    def resolve_challenge(self, room: Room, restored: Collection[str], *, is_kept: bool) -> None:
+        """Unless they are kept, end the challenged lines. If that ends any, add anew what they had replaced.
+
+        Args:
+            restored: The words of the lines that are back. If not all fit, the rules leave open which do.
+        """
         challenged = room.challenges
         challenged.challengers = set()
         ended = [] if is_kept else self.list_holding(challenged)
         for line in ended:
             line.state = "ended"
-        if ended:
-            self.lines += [replace(line, room=room.id, state="holds") for line in challenged.replaced]
+
+        copies = [replace(line, room=room.id, state="holds") for line in challenged.replaced if ended]
+        back = [line for line in copies if line.word in restored]
+        assert not self.breaks_limit(Room(room.id, back, [])), "a line is back in spite of a limit"
+        self.lines += back
+        for line in set(copies).difference(back):
+            assert self.breaks_limit(Room(room.id, [line], [])), "a line that fits is not back"
 
     def mark(self, line: Line, mark: str, person: str, day: date) -> None:
         """Change a line, if this person may."""

@@ -31,7 +31,7 @@ from parley.events.project import LineMarked, MemberLeft
 from parley.events.room import ResultReached
 from parley.identity import project_address, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent
-from parley.options import Expense, Facts, Meeting, Task, join_facts
+from parley.options import Expense, Facts, Meeting, Option, Task, join_facts
 from parley.plan import Decision, ProjectPlan
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
@@ -39,7 +39,7 @@ from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Left
+from parley.rooms.submissions import Left, ProposalSubmitted
 from parley.rooms.verdicts import DraftToJudge, ResponseToDraft, TwinVerdicts
 from parley.schedule import Period
 from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases
@@ -145,14 +145,17 @@ class _Twin(Debater):
 
 
 class _Mediator:
-    """Insists on one proposal, or on the one that it finds."""
+    """Keeps the proposal that it finds, or else insists on its last. No line contradicts another."""
 
     def __init__(self, proposal: Proposal | None) -> None:
         self._proposal = proposal
 
     async def propose(self, briefing: Briefing) -> Move:
-        self._proposal = self._proposal or briefing.current_proposal
+        self._proposal = briefing.current_proposal or self._proposal
         return Move(self._proposal)
+
+    async def read_facts(self, question: RoomQuestion, text: ProposalSubmitted, now: datetime) -> Option:
+        return make_resolution(text.title, text.text, Facts())
 
 
 def _state_facts(line: Line) -> Facts:
@@ -165,6 +168,26 @@ def _state_facts(line: Line) -> Facts:
     if line.meets_at:
         return Facts(meetings=[Meeting(label=line.word, start=line.meets_at, end=line.meets_at + timedelta(seconds=1))])
     return Facts()
+
+
+def build_context(journal: InMemoryJournal, plans: PlanStore, members: list[str], *budgets: ProjectBudget) -> Any:
+    """Return the real `ProjectContextService` for a project that has neither notes nor a conversation."""
+
+    async def get_project(_: str) -> SimpleNamespace:
+        return SimpleNamespace(members=members)
+
+    async def list_entries(_: str) -> list[SimpleNamespace]:
+        return [SimpleNamespace(id="budget", text=budget.describe(), value=budget) for budget in budgets]
+
+    async def find_nothing(*_: object) -> list[Any]:
+        return []
+
+    registry = SimpleNamespace(get_project=get_project)
+    adapters = SimpleNamespace(postgres=None, journal=journal, plans=plans, registry=registry, clock=plans.clock)
+    context: Any = ProjectContextService(cast(Any, adapters))
+    context.store = SimpleNamespace(list_entries=list_entries)
+    context.load_notes = context._load_conversation = context._load_concessions = find_nothing
+    return context
 
 
 class System:
@@ -185,27 +208,8 @@ class System:
         self._plans = PlanStore(cast(Any, self._journal), self.clock, cast(Any, None))
         self._twins = {person: _Twin(person, self._journal) for person in PEOPLE}
         self._mediators: dict[str, Any] = {}
-        self._context = self._build_context()
-
-    def _build_context(self) -> ProjectContextService:
-        """Return the real service for a project that has a budget, but neither notes nor a conversation."""
-
-        async def get_project(_: str) -> SimpleNamespace:
-            return SimpleNamespace(members=self.members)
-
-        async def list_entries(_: str) -> list[SimpleNamespace]:
-            budget = ProjectBudget(limit=Price(amount=PROJECT_EUROS_A_MONTH, currency="EUR", per="month"))
-            return [SimpleNamespace(id="budget", text=budget.describe(), value=budget)]
-
-        async def find_nothing(*_: object) -> list[Any]:
-            return []
-
-        registry = SimpleNamespace(get_project=get_project)
-        adapters = SimpleNamespace(postgres=None, journal=self._journal, plans=self._plans, registry=registry)
-        context: Any = ProjectContextService(cast(Any, adapters))
-        context.store = SimpleNamespace(list_entries=list_entries)
-        context.load_notes = context._load_conversation = context._load_concessions = find_nothing
-        return context
+        budget = ProjectBudget(limit=Price(amount=PROJECT_EUROS_A_MONTH, currency="EUR", per="month"))
+        self._context = build_context(self._journal, self._plans, self.members, budget)
 
     async def state_limits(self) -> None:
         limits: list[Any] = [(uid, Capacity(amount=hours, per="week")) for uid, hours in HOURS_A_WEEK.items()]
