@@ -22,7 +22,7 @@ from datetime import datetime
 from enum import Enum, auto
 from functools import partial
 
-from negotiation.debate.count import find_response, is_impossible, may_ask_people
+from negotiation.debate.count import find_response, is_impossible, list_objectors, may_ask_people
 from negotiation.debate.exchange import list_exchange
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move
@@ -464,24 +464,24 @@ class Pass:
         """Show the twins the posted proposal, let those against it object in public, and return whether any did.
 
         `responses` are the twins' judgements of the proposal, by person ID. A twin may object only if its response
-        cites profile entries that the group may hear. It may not if its person has agreed, or if the twin or the person
-        has already replied to this version of the proposal.
+        cites profile entries that the group may hear. It may not if the twin or its person has already replied to this
+        version, if its person has agreed, or while their own objection stands, which it could give away.
         """
         debate = self._debate
         if debate.proposal is None:  # Somebody has just withdrawn words that the proposal may repeat, which hides it.
             raise RoundSuperseded
 
         post = announce(debate.proposal)
-        has_objected = self._list_objectors(post)
+        silent = self._list_repliers(post).union(list_objectors(debate))
         turns = {}
         for person in list_speakers(debate.history, responses.keys()):
             entries = [source for source in responses[person].entries if source.is_open]
-            if entries and person not in has_objected and find_response(debate, person) != "agreed":
+            if entries and person not in silent and find_response(debate, person) != "agreed":
                 turns[person] = partial(self._object, person, debate.proposal, entries)
         await self.team.speak([post], turns)
-        return not self._list_objectors(post).isdisjoint(turns)
+        return not self._list_repliers(post).isdisjoint(turns)
 
-    def _list_objectors(self, post: Message) -> set[str]:
+    def _list_repliers(self, post: Message) -> set[str]:
         """Return the IDs of the people who have replied to a proposal's announcement (`post`), or whose twins have."""
         return {said.person for said in self.journal.history.conversation.list_messages() if said.replies_to == post.id}
 
