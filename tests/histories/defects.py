@@ -234,6 +234,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
         patch, "negotiation.view.announce_next_pass", lambda debate, _: find_next_pass(debate)
     ),
     "rounds-are-public": partial(patch.object, RoomView, "_shows_round", lambda *_: True),
+    "twin-repeats-in-public": partial(patch, "negotiation.debate.passes.list_objectors", lambda _: []),
     "id-counts-private-words": partial(patch, "negotiation.debate.commands.write_position", _count_private_words),
     "private-words-hide-a-failure": partial(patch, "negotiation.debate.view.has_failed", _wait_for_any_pass),
 }

@@ -144,6 +144,7 @@ def speak_after_objecting(project: PlannerMachine) -> None:
         ("own-veto-is-public", object_in_private("proposal", is_veto=True), "a private objection shows.*is_vetoed"),
         ("private-pause-is-public", object_in_private("request"), "a private objection shows.*next_pass_at"),
         ("rounds-are-public", object_in_private("debate"), "a private objection shows.*frames"),
+        ("twin-repeats-in-public", object_in_private("mediated"), "a private objection shows.*other colours"),
         ("id-counts-private-words", speak_after_objecting, "a private objection shows.*/id is"),
     ],
 )

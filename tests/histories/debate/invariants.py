@@ -67,6 +67,7 @@ class Referee:
         self._asked = set[str]()
         self.earlier = set[str]()
         self._outdated = set[str]()  # whose notes or checks may have lacked something since the last step
+        self._missed = set[str]()  # whose twins had failed by then
         self._status = "open"
         self._shown_at_rest: Text | None = None  # `shown` also follows the readings in the middle of a round
         self._version = self._closings = 0
@@ -114,6 +115,10 @@ class Referee:
         self._status, self._version, self._closings = history.status, history.version, len(history.closings)
         self._shown_at_rest = self.shown
         self.may_reopen = self.must_close = False
+        missed = {uid for uid in group.seated if group.people[uid].has_missed_check}
+        for uid in self._missed - missed:  # A twin that is back may have turned against the proposal.
+            self.note_input(uid)
+        self._missed = missed
         self._outdated = {uid for uid in group.seated if group.people[uid].is_outdated}
         self.earlier = set(group.people)
         self.steps += 1

@@ -1,6 +1,7 @@
 """The rules for planners, checked against the model whenever a room has run."""
 
 from collections.abc import Iterator
+from datetime import datetime, timedelta
 from itertools import combinations, starmap
 from typing import Any
 
@@ -136,5 +137,10 @@ def _compare(read: Any, wanted: Any, skipped: tuple[str, ...], path: str = "") -
             yield from _compare(read.get(key), wanted.get(key), skipped, f"{path}/{key}")
     elif isinstance(read, list | tuple) and isinstance(wanted, list | tuple) and len(read) == len(wanted):
         yield from _compare(dict(enumerate(read)), dict(enumerate(wanted)), skipped, path)
-    elif read != wanted:
+    elif read != wanted and not _is_same_moment(read, wanted):
         yield f"{path} is {read}, and not {wanted}"
+
+
+def _is_same_moment(read: Any, wanted: Any) -> bool:
+    """The clock stands still while a room runs, so here each event, even a private one, adds a millisecond."""
+    return isinstance(read, datetime) and isinstance(wanted, datetime) and abs(read - wanted) < timedelta(seconds=0.5)

@@ -125,7 +125,9 @@ class PlannerMachine(RoomMachine):
     @precondition(lambda self: self._list_planned() and len(self._acts) % 2)  # Most rooms are to reach their end.
     @rule(which=INDEX)
     def withdraw(self, which: int) -> None:
-        self._submit(pick(self._list_planned(), which), RoomCancelled())
+        room = pick(self._list_planned(), which)
+        self._submit(room, RoomCancelled())
+        room.is_withdrawn = True
         self._run_rooms()
 
     # Members
@@ -160,7 +162,8 @@ class PlannerMachine(RoomMachine):
         person = pick(PEOPLE, who)
         words = f"No, for reason {next(self._numbers)}."
         instead = None
-        if is_private and not any(answer.kind == "agreed" for answer in room.answers[person]):  # That count is public.
+        # An objection takes an agreement out of the public count, so it is like silence only if none came before.
+        if is_private and not any(answer.kind == "agreed" for answer in room.answers[person]):
             self._make_double(room, person)
             # After a failure or a change of the plan, any pass shows something new, whatever has caused it.
             instead = [StatePosition(person, "Hello.", is_private=True)] if room in self._unsettled else []
@@ -198,6 +201,22 @@ class PlannerMachine(RoomMachine):
     def close(self, which: int) -> None:
         room = pick(self.project.list_open("debate", "challenge"), which)
         self._submit(room, CloseRequested(proposal=room.card.id if room.card else ""))
+        self._run_rooms()
+
+    def _list_undecided(self) -> list[Room]:
+        closed = [room for room in self.project.rooms if room.closed_at and room.card]
+        return [room for room in closed if not (room.is_adopted or room.is_withdrawn or room.challenges)]
+
+    @precondition(lambda self: self._list_undecided())
+    @rule(which=INDEX)
+    def agree_late(self, which: int) -> None:
+        """Have a member agree in a room that has closed undecided, which reopens it."""
+        room = pick(self._list_undecided(), which)
+        for person in [person for person in PEOPLE if room.find_answer(person) != "agreed"][:1]:
+            self._answer(room, person, Agree(person, room.card.id), Answer("agreed", room.card))
+            room.closed_at = None
+            self._unsettled.add(room)
+            self.referee.seen.add("reopened")
         self._run_rooms()
 
     def _list_challenges(self) -> list[tuple[Room, str]]:

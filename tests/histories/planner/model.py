@@ -78,6 +78,7 @@ class Room:
     answers: dict[str, list[Answer]] = field(default_factory=lambda: {person: [] for person in PEOPLE})
     is_put: bool = False
     is_revised: bool = False
+    is_withdrawn: bool = False
     was_stopped: bool = False
     is_adopted: bool = False
     closed_at: datetime | None = None

@@ -14,6 +14,8 @@ from parley.errors import LlmUnavailable, VoteError
 from parley.identity import twin_address
 from parley.options import Option
 from parley.ports import ChatMessage
+from parley.rooms.debate import Message, Source
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, DraftToJudge, ResponseToDraft, TwinVerdicts, Verdict
 from scenarios.library.in_memory.journal import InMemoryJournal
@@ -41,7 +43,10 @@ class Stage:
 
 
 class Twin(Debater):
-    """Has one view of everything, and notes each check on the stage. It recognises a refusal in any wording."""
+    """Has one view of everything, and notes each check on the stage. It recognises a refusal in any wording.
+
+    What its person has told the mediator against a proposal turns it, and it then knows a reason that all may hear.
+    """
 
     def __init__(self, person: str, stage: Stage, journal: InMemoryJournal) -> None:
         super().__init__(person)
@@ -61,12 +66,19 @@ class Twin(Debater):
             return ResponseToDraft(twin_verdicts=replace(given, llm_failure="unavailable"))
 
         view = self._stage.views[self.person]
+        is_turned = view != "vetoes" and any("No, for" in words for words in draft.confided)
+        view = "against" if is_turned else view
         mode = "settle_for_me" if view == "settles" else "only_vote"
         policy = replace(DisclosurePolicy.build(self._fold, PROJECT, default_mode="only_vote"), mode=mode)
         verdict = self._rate(option, view, policy)
         settles = would_settle(policy, question, option, verdict, _SURE)
         checks[key] = Check(view, settles, verdict.was_refused)
-        return ResponseToDraft(twin_verdicts=replace(given, verdicts=[verdict], settles=settles))
+        entries = [Source(id="taste", text="Likes other colours", is_open=True)] if is_turned else []
+        return ResponseToDraft(twin_verdicts=replace(given, verdicts=[verdict], settles=settles), entries=entries)
+
+    @override
+    async def write_objection(self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]) -> Message:
+        return Message(id="", person=self.person, text="I like other colours.", sources=entry_ids)
 
     def _rate(self, option: Option, view: View, policy: DisclosurePolicy) -> Verdict:
         limit = [Breach(evidence_id="limit", lines=(1,))]
