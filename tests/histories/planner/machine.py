@@ -141,8 +141,7 @@ class PlannerMachine(RoomMachine):
         """Have members agree, or leave it to their twins. The others may then stay silent until the deadline."""
         room = pick(self._list_asking(), which)
         for person in PEOPLE[people]:
-            # For whoever had left it to their twin before objecting, this is no retry, so it is posted.
-            self._drop_double(room, person if not in_person else "")
+            self._drop_double(room, person)
             command = Agree(person, room.card.id) if in_person else LeaveToTwin(person)
             self._answer(room, person, command, Answer("agreed", room.card) if in_person else Answer("delegated"))
         self.wait(hours)
@@ -165,7 +164,7 @@ class PlannerMachine(RoomMachine):
         # An objection takes an agreement out of the public count, so it is like silence only if none came before.
         if is_private and not any(answer.kind == "agreed" for answer in room.answers[person]):
             self._make_double(room, person)
-            # After a failure or a change of the plan, any pass shows something new, whatever has caused it.
+            # After a failure or news for a twin, any pass shows something new, whatever has caused it.
             instead = [StatePosition(person, "Hello.", is_private=True)] if room in self._unsettled else []
         else:
             self._drop_double(room, person)
@@ -193,8 +192,10 @@ class PlannerMachine(RoomMachine):
         except RequestError:
             assert room.has_planner, "an answer was refused"
             assert not room.is_put, "an answer was refused"
+            self._drop_double(room, person)
         else:
             self.project.answer(room, person, answer)
+            self._unsettle_alike(room)
 
     @precondition(lambda self: self.project.list_open("debate", "challenge"))
     @rule(which=INDEX)
@@ -235,6 +236,7 @@ class PlannerMachine(RoomMachine):
         room = Room(id, "challenge", challenged.rule, challenged.rule, challenges=challenged)
         self._add(room)
         self.project.answer(room, person, Answer("objected"))
+        self._unsettle_alike(room)
         self._run_rooms()
 
     @rule(who=INDEX, view=_VIEW, is_told=_OFTEN)
@@ -272,6 +274,10 @@ class PlannerMachine(RoomMachine):
         if self.system.stage.is_llm_down:
             self._unsettled.add(room)
 
+    def _unsettle_alike(self, room: Room) -> None:
+        """Note that an answer in one room is news for a twin in all others with the same rule."""
+        self._unsettled.update(other for other in self.project.rooms if other is not room and other.rule == room.rule)
+
     def _submit(self, room: Room, command: Command, instead: Sequence[Command] | None = None) -> None:
         """Submit a command. The double gets the commands `instead`, if they are given."""
 
@@ -301,7 +307,7 @@ class PlannerMachine(RoomMachine):
                 self._replay(act, self._double.system)
 
     def _drop_double(self, room: Room, person: str) -> None:
-        """Stop comparing once the objector says something that others read anyway."""
+        """Stop comparing once the objector answers again. Their twin may then speak, with their reason in view."""
         if self._double and self._double[1:] == (room, person):
             self._double = None
 

@@ -66,7 +66,7 @@ class Twin(Debater):
             return ResponseToDraft(twin_verdicts=replace(given, llm_failure="unavailable"))
 
         view = self._stage.views[self.person]
-        is_turned = view != "vetoes" and any("No, for" in words for words in draft.confided)
+        is_turned = view not in ("doubts", "vetoes") and any("No, for" in words for words in draft.confided)
         view = "against" if is_turned else view
         mode = "settle_for_me" if view == "settles" else "only_vote"
         policy = replace(DisclosurePolicy.build(self._fold, PROJECT, default_mode="only_vote"), mode=mode)
