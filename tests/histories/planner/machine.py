@@ -301,10 +301,9 @@ class PlannerMachine(RoomMachine):
             self._run(act(system))
 
     def _make_double(self, room: Room, person: str) -> None:
-        if self._double is None or self._double[1:] != (room, person):
-            self._double = _Double(System(), room, person)
-            for act in self._acts:
-                self._replay(act, self._double.system)
+        self._double = _Double(System(), room, person)
+        for act in self._acts:
+            self._replay(act, self._double.system)
 
     def _drop_double(self, room: Room, person: str) -> None:
         """Stop comparing once the objector answers again. Their twin may then speak, with their reason in view."""
