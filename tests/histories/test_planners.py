@@ -163,3 +163,17 @@ def test_people_are_asked_again_if_another_room_has_adopted_the_opposite() -> No
         project.agree(0, ALL)
 
     assert play(story).referee.seen >= {"ended a line", "answer: go"}
+
+
+def test_a_refusal_outranks_an_older_agreement_to_the_same_words() -> None:
+    def refuse_a_rewording(project: PlannerMachine) -> None:
+        project.decide("request", RED)
+        project.decide("request", BLUE)
+        project.wait(hours=25)
+        project.open("proposal", RED)
+        project.object(0, LAST, is_private=False)
+        project.withdraw(0)
+        project.request(RED)
+        project.agree(0, MOST, hours=OVERDUE_H)
+
+    assert "answer: stop" in play(refuse_a_rewording).referee.seen

@@ -74,15 +74,19 @@ def _merge_verdict(request: MatchRequest, option: Option, checker: FactChecker, 
 def _was_refused(option: Option, verdict: Verdict, profile: Profile) -> bool:
     """Return whether the person has objected to an option: to its very words, or to what the LLM cites against it.
 
-    Their latest answer to those words counts, so an agreement in person takes a refusal back.
+    The latest of those answers counts, so an agreement in person to the very words takes a refusal back.
     """
     choices = profile.precedents
     if not any(choice.is_refusal for choice in choices.values()):
         return False
 
     wordings = (split_words(option.text), split_words(option.details or option.text))
-    same = [choice for choice in choices.values() if split_words(choice.best.label) in wordings]
-    return same[-1].is_refusal if same else any(choices[id].is_refusal for id in verdict.against if id in choices)
+    answers = [
+        choice
+        for id, choice in choices.items()
+        if split_words(choice.best.label) in wordings or (choice.is_refusal and id in verdict.against)
+    ]
+    return bool(answers) and answers[-1].is_refusal
 
 
 def _add_ratings(of_words: float | None, of_time: float | None) -> float | None:
