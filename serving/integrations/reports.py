@@ -48,15 +48,16 @@ def _report_decisions(decisions: Sequence[PlanDecision], *, by_twins: bool) -> l
 
 
 def _report_decision(decision: PlanDecision) -> Json:
-    """Report a decision's lines by ID and text. Only those that are history have a `state`."""
+    """Report a decision's lines by ID and text. Only history has a `state`, and no title repeats a line."""
     lines = [
         {"id": line.id, "text": line.text, "your_time": line.times, "state": line.state != "holds" and line.state}
         for line in decision.lines
     ]
-    about = decision.model_dump(mode="json", include={"title", "decided_on", "challenged_in"})
+    about = decision.model_dump(mode="json", include={"decided_on", "challenged_in"})
+    title = not decision.is_one_line and decision.title
     room = decision.has_room and decision.room_id
     backing = {"is_tentative": not decision.is_firm, "agreed_in_person": decision.agreed}
-    return _drop_empty({"room_id": room, **about, **backing, "lines": lines})
+    return _drop_empty({"room_id": room, "title": title, **about, **backing, "lines": lines})
 
 
 def report_brief(brief: Brief) -> Json:

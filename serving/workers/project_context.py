@@ -1,7 +1,8 @@
 """Gather what a project knows for a question: its notes, shared documents, conversation and plan."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence, Set
 from copy import replace
+from functools import partial
 from operator import attrgetter
 from zoneinfo import ZoneInfo
 
@@ -16,7 +17,7 @@ from parley.context import BriefedDecision, CitedBudget, ContextCitation, Projec
 from parley.description import format_day
 from parley.events.room import ProposalMade
 from parley.identity import room_address
-from parley.iterables import take_fitting
+from parley.iterables import take_fitting, take_within
 from parley.journal import select
 from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.rooms.config import RoomConfig
@@ -36,7 +37,10 @@ _PASSAGE_CHARS = 8_000
 _CONVERSATION_CHARS = 8_000
 _DECISION_CHARS = 16_000
 _LEAST_BY_TWINS_CHARS = 4_000  # They come last, but a new line can contradict those too.
+_ONE_OFF_CHARS = 4_000
 _CONCESSION_CHARS = 6_000
+
+type _Briefed = tuple[str, BriefedDecision]  # with its evidence ID
 
 
 class ProjectContextService:
@@ -90,40 +94,21 @@ class ProjectContextService:
     async def _brief_decisions(self, config: RoomConfig, plan: ProjectPlan, topic: str) -> dict[str, BriefedDecision]:
         """Return by evidence ID the decisions with a line that the room names, and then as many others as fit.
 
-        If not all do, those that people agreed come first, and among equals those that bear most on the topic.
+        One-off changes that twins have settled set no rule, so only the newest follow, and they crowd out nothing.
         """
         asked = config.question
         members = (await self._adapters.registry.get_project(asked.project)).members
-        absent = set(members).difference(asked.participants)
-        briefed = {}
-        ends = asked.project_context.ends
-        passed = [
-            plan.get_decision(plan.lines[id]) for id in ends if id in plan.lines and plan.lines[id].state == "past"
-        ]
-        for decision in (*plan.holding, *passed):
-            shown = [line for line in decision.endable if line.state == "holds" or line.id in ends]
-            if lines := {line.id: _describe_line(line, plan) for line in shown}:
-                briefed[decision.evidence_id] = BriefedDecision(
-                    heading=_head(decision),
-                    lines=lines,
-                    may_end=(config.wait_for_people or config.has_planner) and absent.isdisjoint(decision.makers),
-                    is_new=decision.decided_at > asked.asked_at,
-                    is_agreed_in_person=decision.is_agreed_in_person,
-                    version=max(line.version for line in decision.lines),
-                )
+        brief = partial(_brief_decision, config, plan, set(members).difference(asked.participants))
+        lines = [plan.lines[id] for id in asked.project_context.ends if id in plan.lines]
+        named = {line.room_id: plan.get_decision(line) for line in lines if line.can_end}
+        one_offs = [decision for decision in plan.holding if _is_settled_one_off(decision)]
 
-        sizes = {id: len(decision.describe()) for id, decision in briefed.items()}
-        if sum(sizes.values()) <= _DECISION_CHARS:
-            return briefed
-        named = [id for id, decision in briefed.items() if decision.lines.keys() & ends]
-        ranked = [decision.evidence_id for decision in await self._adapters.plans.rank(asked.project, plan, topic)]
-        others = [id for id in ranked if id not in named]
-        agreed = take_fitting(
-            [id for id in others if briefed[id].is_agreed_in_person], sizes.__getitem__, _DECISION_CHARS
-        )
-        left = max(_DECISION_CHARS - sum(map(sizes.__getitem__, agreed)), _LEAST_BY_TWINS_CHARS)
-        by_twins = take_fitting([id for id in others if not briefed[id].is_agreed_in_person], sizes.__getitem__, left)
-        return {id: briefed[id] for id in (*named, *agreed, *by_twins)}
+        briefed = dict(map(brief, (decision for decision in plan.holding if not _is_settled_one_off(decision))))
+        if sum(map(_measure, briefed.items())) > _DECISION_CHARS:
+            ranked = [decision.evidence_id for decision in await self._adapters.plans.rank(asked.project, plan, topic)]
+            briefed = _fit_decisions([(id, briefed[id]) for id in ranked if id in briefed])
+        newest = take_within(map(brief, one_offs), _measure, _ONE_OFF_CHARS)
+        return briefed | dict(map(brief, named.values())) | dict(newest)
 
     async def _load_concessions(self, plan: ProjectPlan, readers: Collection[str]) -> list[ContextCitation]:
         """Return who gave up what in each of the latest debates, unless that has been withdrawn.
@@ -162,6 +147,35 @@ class ProjectContextService:
         ids = [str(message.id) for message in latest]
         lines = await read_conversation(self._adapters.journal, self._adapters.registry, project, topic, ids, zone)
         return _fit(reversed(lines), _CONVERSATION_CHARS)[::-1]  # The newest are kept.
+
+
+def _is_settled_one_off(decision: Decision) -> bool:
+    return all(line.lifetime == "one_off" for line in decision.lines) and not decision.is_agreed_in_person
+
+
+def _brief_decision(config: RoomConfig, plan: ProjectPlan, absent: Set[str], decision: Decision) -> _Briefed:
+    """Return a decision as a room reads it, in which the `absent` members take no part."""
+    asked = config.question
+    shown = [line for line in decision.endable if line.state == "holds" or line.id in asked.project_context.ends]
+    return decision.evidence_id, BriefedDecision(
+        heading=_head(decision),
+        lines={line.id: _describe_line(line, plan) for line in shown},
+        may_end=(config.wait_for_people or config.has_planner) and absent.isdisjoint(decision.makers),
+        is_new=decision.decided_at > asked.asked_at,
+        is_agreed_in_person=decision.is_agreed_in_person,
+        version=max(line.version for line in decision.lines),
+    )
+
+
+def _fit_decisions(ranked: Sequence[_Briefed]) -> dict[str, BriefedDecision]:
+    """Return the first decisions that fit, and those that people agreed before any that twins settled."""
+    agreed = take_fitting([one for one in ranked if one[1].is_agreed_in_person], _measure, _DECISION_CHARS)
+    left = max(_DECISION_CHARS - sum(map(_measure, agreed)), _LEAST_BY_TWINS_CHARS)
+    return dict(agreed + take_fitting([one for one in ranked if not one[1].is_agreed_in_person], _measure, left))
+
+
+def _measure(briefed: _Briefed) -> int:
+    return len(briefed[1].describe())
 
 
 def _head(decision: Decision) -> str:
