@@ -361,6 +361,10 @@ class PostgresJournal:
         """Run a statement of `journal/queries.sql` that selects the addresses of rooms."""
         return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 
+    async def list_planner_openers(self) -> list[tuple[Any, ...]]:
+        """Return each open room of a planner: its address, its opener's hash and UID, and its project's planners."""
+        return await self._postgres.fetch_all("open_rooms_by_planners")
+
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
         """Return the stored heading, summary, closing and questions of each of these rooms that exists, in order.
 

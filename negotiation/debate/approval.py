@@ -6,12 +6,15 @@ from negotiation.debate.count import is_opposed, list_objectors
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from parley.plan import Decision
+from parley.rooms.budgets import find_broken_budget
 from parley.rooms.public_debate import Approval
+from parley.rooms.submissions import ProposalSubmitted
 
 _REMEMBERED_FOR = timedelta(days=1)
 
 
 _ADOPTED = Approval(answer="go", advice="It is in the plan. Go ahead, and heed any `objections` where you can.")
+_REVISED = Approval(answer="go", advice="Only its revision is in the plan. Do what `proposal` says, and nothing else.")
 _CHALLENGED = Approval(
     answer="go", advice="It holds, but is being challenged. Build nothing more on it, and read this room later."
 )
@@ -38,7 +41,7 @@ _ASKING = Approval(
     answer="wait", advice="People have until `closes_at` to answer. Do other work, and read this room again later."
 )
 _REPEATED_IN_CHALLENGE = Approval(
-    answer="wait", advice="It is being challenged. Do other work, and read this room again later."
+    answer="wait", advice="It is being challenged. Do other work, and send the same request again later."
 )
 
 
@@ -55,7 +58,8 @@ def answer_request(debate: Debate | None, decision: Decision | None, *, is_repea
     if decision and decision.challenged_in:
         return _REPEATED_IN_CHALLENGE if is_repeat else _CHALLENGED
     if decision:
-        return _ADOPTED
+        texts = debate.history.get_submissions().select(ProposalSubmitted) if debate else ()
+        return _REVISED if texts and texts[0].fingerprint != texts[-1].fingerprint else _ADOPTED
     if debate is None or debate.history.status != "open":
         return _WITHDRAWN if debate and debate.history.is_cancelled else _NOT_ADOPTED
     if list_objectors(debate) or _is_stopped_by_check(debate):
@@ -94,7 +98,11 @@ def is_remembered(debate: Debate | None, decision: Decision | None, now: datetim
 
 
 def needs_new_check(debate: Debate) -> bool:
-    """Return whether a request that has not reached people would fare otherwise: its check failed, or would pass."""
+    """Return whether a request that has not reached people could fare otherwise by now.
+
+    That is so if its check failed or would pass, or if it exceeded a budget, of which more may be left.
+    """
     history = debate.history
     is_idle = history.status == "open" and history.is_under_review and history.is_up_to_date
-    return is_idle and not history.waiting_for and not is_opposed(debate)
+    is_over_budget = bool(debate.proposal and find_broken_budget(debate.config.question, debate.proposal.resolution))
+    return is_idle and not history.waiting_for and (is_over_budget or not is_opposed(debate))

@@ -28,6 +28,7 @@ from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, ProposalSubmitted
+from parley.rooms.verdicts import TwinVerdicts, Verdict
 
 TELL_THEM = "Tell them"
 DECLINE = "I would rather not say"
@@ -165,10 +166,10 @@ def list_own_vetoers(debate: Debate) -> list[str]:
 
 
 def is_impossible(debate: Debate) -> bool:
-    """Return whether the check rules the latest proposal out: a twin vetoes it, or it exceeds a budget."""
+    """Return whether all may know that the latest proposal is ruled out: a twin vetoes it, or it exceeds a budget."""
     if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
         return True
-    return any(verdict.vetoes for verdict in debate.verdicts.values())
+    return any(verdict.vetoes for _, verdict in debate.list_public_verdicts())
 
 
 def is_vetoed(debate: Debate) -> bool:
@@ -176,7 +177,12 @@ def is_vetoed(debate: Debate) -> bool:
 
     Others must not learn that before the room closes, since such a veto may be private.
     """
-    return is_impossible(debate) or bool(list_own_vetoers(debate))
+    return is_impossible(debate) or has_twin_veto(debate) or bool(list_own_vetoers(debate))
+
+
+def has_twin_veto(debate: Debate) -> bool:
+    """Return whether a twin vetoes the latest proposal, also for a limit that it has learnt from an objection."""
+    return any(verdict.vetoes for verdict in debate.verdicts.values())
 
 
 def is_opposed(debate: Debate) -> bool:
@@ -288,7 +294,7 @@ def assess_debate(debate: Debate, members: Collection[str]) -> Result:
     elif _is_outdated(debate, debate.proposal):
         outcome = "outdated"
 
-    pending = tuple(_list_pending(debate)) if debate.proposal else ()
+    pending = tuple(_list_pending(debate.list_public_verdicts())) if debate.proposal else ()
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
@@ -330,13 +336,15 @@ def adopt(debate: Debate, assessed: Result, members: Collection[str]) -> Result:
     if not debate.config.has_planner and lead <= 0:
         return replace(undecided, outcome="none_acceptable" if "against" in stances else "no_opinion")
 
+    pending = tuple(_list_pending((check, debate.get_verdict(check.person)) for check in debate.list_twin_verdicts()))
     return replace(
         undecided,
         outcome="decided",
         adopted=(resolution,),
         ends=resolution.ends,
         absent=_list_absent(debate),
-        provisional=assessed.provisional,
+        pending=pending,
+        provisional=bool(pending),
         is_best_guess=not debate.config.has_planner and lead <= stances.count("unknown"),
     )
 
@@ -394,14 +402,14 @@ def _list_absent(debate: Debate) -> dict[int, list[str]]:
     return absent
 
 
-def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
+def _list_pending(checks: Iterable[tuple[TwinVerdicts, Verdict]]) -> Iterator[PendingCheck]:
     """Yield each reason why the proposal may yet prove impossible for somebody, which makes the result provisional.
 
     There are three kinds: a twin is unsure whether a hard limit is broken, has yet to process some of its person's
     messages or files, or could not judge because of an error.
     """
-    for twin_verdicts in debate.list_twin_verdicts():
-        yield from list_pending(twin_verdicts, [debate.get_verdict(twin_verdicts.person)])
+    for twin_verdicts, verdict in checks:
+        yield from list_pending(twin_verdicts, [verdict])
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:

@@ -22,7 +22,7 @@ from datetime import datetime
 from enum import Enum, auto
 from functools import partial
 
-from negotiation.debate.count import find_response, is_impossible, list_objectors, may_ask_people
+from negotiation.debate.count import find_response, has_twin_veto, is_impossible, list_objectors, may_ask_people
 from negotiation.debate.exchange import list_exchange
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move
@@ -354,7 +354,12 @@ class Pass:
 
         briefing = await self._build_briefing()
         briefing = replace(briefing, rejection=checked.rejection, must_propose=True)
-        return await self._check(briefing, await self.mediator.propose(briefing))
+        checked = await self._check(briefing, await self.mediator.propose(briefing))
+        debate = self._debate
+        if checked.rejection and debate.proposal and has_twin_veto(debate) and not is_impossible(debate):
+            # Only an objection has brought this veto to light, and a failed pass would give that away.
+            return CheckedMove(debate.proposal, (), debate.recall_responses(), None)
+        return checked
 
     async def _check(self, briefing: Briefing, move: Move) -> CheckedMove:
         """Have the twins check the mediator's `move` (proposal and private questions) for leaks and vetoes.

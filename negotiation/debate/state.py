@@ -97,6 +97,7 @@ class Debate:
         self._verdicts_by_text: defaultdict[str, dict[str, _Known[TwinVerdicts]]] = defaultdict(
             dict
         )  # by the resolution's ID
+        self._before_objection: dict[tuple[str, str], TwinVerdicts] = {}  # by person and resolution
         self._extensions: list[_Known[NoteExtended]] = []
         self._limit_answers: list[LimitAnswered] = []
 
@@ -171,6 +172,17 @@ class Debate:
     def list_twin_verdicts(self) -> list[TwinVerdicts]:
         """Return the checks behind the `verdicts`, as far as twins have given them."""
         return list(filter(None, map(self.get_twin_verdicts, self.config.veto_holders)))
+
+    def list_public_verdicts(self) -> list[tuple[TwinVerdicts, Verdict]]:
+        """Return the checks by which an open room says what is possible, each with its verdict.
+
+        An objection can teach a twin a new limit, which would give it away. So its earlier check stands for it.
+        """
+        checks = []
+        for check in self.list_twin_verdicts():
+            is_objecting = isinstance(self.answers.get(check.person), Objected)
+            checks.append(self._before_objection.get((check.person, self._text), check) if is_objecting else check)
+        return [(check, self.correct(check, self._text)) for check in checks]
 
     def recall_responses(self) -> dict[str, ResponseToDraft]:
         """Return the checks by person, each with the entries of the note that speak against the proposal."""
@@ -373,7 +385,11 @@ class Debate:
         """Take in a person's answer, or note what makes a twin's work out of date."""
         match submission:
             case Agreed() | Objected() | LeftToTwin(options=None):
-                self._answers[submission.person].append(submission)
+                earlier = self._answers[submission.person]
+                check = self.get_twin_verdicts(submission.person)
+                if check and not (earlier and isinstance(earlier[-1], Objected)):
+                    self._before_objection[submission.person, self._text] = check
+                earlier.append(submission)
             case CloseRequested(proposal=seen) if self.config.wait_for_people and self.closed_on is None:
                 self.closed_on = self.resolution_id if seen is None else seen
             case DeadlinePassed():

@@ -272,7 +272,7 @@ class DebateView:
         lines = dict(enumerate(self._question.list_lines(self.proposal.resolution), 1))
         headline = 2 if repeats_headline(self.proposal.resolution) else 1  # Then line 2 says the same.
         is_certain: dict[tuple[int, LimitKind], bool] = {}
-        for verdict in self._debate.verdicts.values():
+        for _, verdict in self._debate.list_public_verdicts():
             for breach in (*verdict.vetoes, *verdict.doubts):
                 for number in lines.keys() & breach.lines or [1]:
                     key = (max(number, headline), breach.kind)
@@ -292,7 +292,7 @@ class DebateView:
             verdict = Verdict(option=verdict.option, vetoes=verdict.vetoes)
 
         evidence = [breach.evidence_id for breach in verdict.vetoes]
-        evidence += verdict.against if verdict.is_against else ()
+        evidence += verdict.against if verdict.is_against or verdict.was_refused else ()
         post = announce(debate.proposal).id if debate.proposal else None
         said = self._history.conversation.list_messages()
         drafts = [message for message in said if message.person == person and message.by_twin]
@@ -376,8 +376,8 @@ def _describe_pending(result: Result) -> str:
 def _name_view(verdict: Verdict) -> TwinView:
     if verdict.vetoes:
         return "impossible"
+    if verdict.is_against or verdict.was_refused:
+        return "against"
     if verdict.rating is None:
         return "unknown"
-    if verdict.is_against:
-        return "against"
     return "for" if verdict.is_for else "neutral"

@@ -56,11 +56,13 @@ def build_amendment(
 
     is_debated = config.has_debate and bool(adopted)
     unanswered = [person for person in question.participants if person not in ending.answered]
-    texts = history.get_submissions().select(ProposalSubmitted)
+    requests = history.get_submissions().select(ProposalSubmitted) if config.asks_approval else ()
+    if requests:  # Its first title is an intention, which a revision may have dropped.
+        config = replace(config, title=requests[-1].title)
     decision = Decision(
         room_id=question.room,
         has_planner=config.has_planner,
-        request=texts[-1].fingerprint if texts and config.asks_approval else "",
+        request=requests[-1].fingerprint if requests else "",
         title=config.short_title,
         headline=adopted[0].label
         if is_debated and config.complete_title(adopted[0].label) != config.short_title

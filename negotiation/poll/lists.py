@@ -12,7 +12,7 @@ from negotiation.poll.rules.registry import select_winner
 from negotiation.poll.state import Poll
 from negotiation.poll.tasks.split import split_tasks
 from negotiation.room_state.keeping import KEEPING_LIST
-from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
+from parley.options import MAX_RATING, NO_OPINION, Option, OptionList, join_facts, make_option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Attendance, Outcome
 from parley.rooms.results import ListResult, SetAsideReason
@@ -182,17 +182,24 @@ class ListCount:
             first = select_winner(build_matrix(self._list_left(), ratings), self._poll.config.rule, self._tie_breaker)
             if first and self._keep.id in (first.winner, *first.tied):
                 return (self._keep.id,), ()
-        return self._pick(self._list_changes(), ratings, self._listed.picks)
+        return self._pick(self._list_changes(), ratings, self._listed.picks, as_one=True)
 
-    def _pick(self, options: Sequence[str], ratings: Ratings, number: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    def _pick(
+        self, options: Sequence[str], ratings: Ratings, number: int, *, as_one: bool = False
+    ) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the IDs of the best `number` of options, best first, and of those between which a lot decided.
 
         A tied motion fails. Of times that everybody rates alike, the first is taken.
+        Options that are adopted `as_one` must keep to the budgets together.
         """
         picked: list[str] = []
         draws: list[tuple[str, ...]] = []
         while len(picked) < number:
-            left = [id for id in options if id not in picked]
+            left = [
+                id
+                for id in options
+                if id not in picked and not (as_one and picked and self._is_too_dear([*picked, id]))
+            ]
             result = select_winner(build_matrix(left, ratings), self._poll.config.rule, self._tie_breaker)
             if result is None:
                 break
@@ -207,6 +214,11 @@ class ListCount:
                 picked.append(result.winner)
                 draws.append(result.drawn)
         return tuple(picked), next((draw for draw in reversed(draws) if not {*draw} <= {*picked}), ())
+
+    def _is_too_dear(self, ids: Sequence[str]) -> bool:
+        question = self._poll.question
+        facts = join_facts([self._options[id].facts for id in ids])
+        return bool(find_broken_budget(question, make_option("All of them", facts, question.project_context.ends)))
 
     def _turn_against(self, picked: Collection[str], options: Sequence[str]) -> Ratings:
         """Return the ratings as they would be if each unknown one were 0 for what is `picked`, and 5 for its rivals."""

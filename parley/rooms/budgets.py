@@ -4,6 +4,7 @@ A budget for a period or in total also counts the costs that the plan has.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from copy import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -33,9 +34,17 @@ def find_broken_budget(question: RoomQuestion, option: Option) -> str:
     is_listed = option.keeps_plan or any(listed.id == option.id for listed in question.options)
     ends = question.project_context.ends if is_listed else option.ends  # A resolution ends only what it names.
     for budget in question.project_context.budgets:
-        if any(amount > budget.limit.amount for amount in _list_totals(budget, option.facts, people, ends)):
+        bills = _list_bills(option.facts, budget.limit)
+        if any(amount > budget.limit.amount for bill in bills for amount in _list_totals(budget, bill, people, ends)):
             return _HIDDEN_BUDGET if question.admits_guests else budget.quote
     return ""
+
+
+def _list_bills(facts: Facts, limit: Price) -> Iterator[Facts]:
+    """Yield some facts and, for a limit per person, those of each named payer, as if everybody paid the same."""
+    yield facts
+    for payer in {person for cost in facts.costs for person in cost.people if limit.per not in (None, "group")}:
+        yield replace(facts, costs=[replace(cost, people=()) if payer in cost.people else cost for cost in facts.costs])
 
 
 def _list_totals(budget: CitedBudget, facts: Facts, people: int, ends: Sequence[str]) -> Iterator[Decimal]:

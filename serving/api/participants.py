@@ -102,6 +102,8 @@ async def remove_participant(
     config = view.config
     if voluntary or access.caller.person == uid:
         await access.require(is_self("uid"), uid=uid)
+        if config.has_planner and view.status == "open" and not config.question.admits_guests:
+            raise RequestError("All members decide a planner's question.", 409, "Leave it to your twin instead.")
         departure = Left(person=uid)
     else:
         await access.spend("rooms")

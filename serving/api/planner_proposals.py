@@ -80,6 +80,7 @@ async def _add_decision(listed: ListedProposal, decision: Decision | None, servi
     if decision is None:
         return listed
 
+    listed.title = decision.title
     listed.ended = [line.text for line in decision.lines if line.state == "ended"]
     if decision.challenged_in or listed.ended:
         listed.state = "challenged" if decision.challenged_in else "ended"

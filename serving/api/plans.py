@@ -137,7 +137,7 @@ async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTex
         raise RequestError("This room admits guests, and only members can change the plan.", 409, "Submit it anew.")
     await require_endable(asked.project, body.ends, asked.participants, services)
     await require_check(config, services, access)
-    receipt = await services.rooms.submit(id, body.to_submission())
+    receipt = await services.rooms.submit(id, replace(body.to_submission(), is_intention=config.asks_approval))
     return SubmissionOut(id=receipt.id)
 
 

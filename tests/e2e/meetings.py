@@ -54,7 +54,8 @@ class Team:
         """Replace a room's decision with another time, in a new room."""
         plan = self.client.api.get_plan(self.project)
         [decision] = (decided for decided in plan.decisions if decided.room_id == room["room_id"])
-        return self.choose(self.ana, time, ends=[line.id for line in decision.lines], **body)
+        lists = [{"name": "time", "options": [time, EARLY], "changes": [time]}]
+        return self.choose(self.ana, time, ends=[line.id for line in decision.lines], lists=lists, **body)
 
     def change(self, room: State, **body: Any) -> State:
         self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()

@@ -77,12 +77,12 @@ def test_a_debate_is_shown_and_answered(
     parley(f"object {finn} {room} 'Noon is too early.' --private --veto")
     shown = parley(f"show {room}", with_notes=True)
     assert "Finn:\n  I will fetch it." in shown
-    assert "is not possible for somebody" in shown
+    assert "not possible" not in shown
     assert "too early" not in shown
 
     assert "Proposal 2: Pizza at one" in parley(f"propose {room}")
     assert "Pizza at one" in parley(f"agree {eva} {room}", 1)
-    assert "1 of 2 have answered" in parley(f"agree {eva} {room}")
+    assert "1 of 2 have agreed" in parley(f"agree {eva} {room}")
     assert "2 of 2 agreed" in parley(f"agree {finn} {room}")
     assert "no open proposal" in parley(f"agree {finn} {room}", 2)
 

@@ -199,4 +199,5 @@ def test_a_yes_that_is_reconsidered_is_not_kept_by_a_no(client: ApiClient) -> No
     poll = wait_for_count(client, second)["poll"]
     [listed] = poll["lists"]
     assert listed["takes_ideas"]
-    assert f"but “{KEEP_AS_IT_IS}” would replace" in poll["ends_heading"]
+    assert [row["option"]["text"] for row in listed["rows"]].count(KEEP_AS_IT_IS) == 1
+    assert poll["ends_heading"].startswith("No option is marked as a change")

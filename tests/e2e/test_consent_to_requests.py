@@ -238,6 +238,33 @@ def test_purchases_add_up_against_a_budget_in_total(team: Team, budget: dict[str
     assert (team.answer(first), team.answer(team.request("Buy a theme for 60 euros."))) == ("go", second)
 
 
+def test_a_request_that_a_budget_stopped_is_checked_again_when_it_is_repeated(team: Team) -> None:
+    team.set_budget(period="total")
+    team.llm.play(pay(60))
+    team.agree(team.request("Buy a font."), *MEMBERS)
+    theme = team.request("Buy a theme.")
+    assert (team.answer(theme), team.answer(team.request("Buy a theme."))) == ("stop", "stop")
+
+    team.adopt("The font?", resolve("No font", "We use a free typeface.", ends=("Buy a font",)))
+    assert (team.request("Buy a theme."), team.answer(theme)) == (theme, "wait")
+
+
+def test_only_the_revision_of_a_request_is_approved(team: Team) -> None:
+    room = team.request("Delete the old site.")
+    team.agent.revise_plan(room, title="A typo", text="Fix a typo in __init__.py.")
+    team.agree(room, *MEMBERS)
+
+    assert (team.answer(room), team.list_holding()) == ("go", ["Fix a typo in __init__.py."])
+    assert team.agent.get_room(room).advice.startswith("Only its revision")
+    assert "old site" not in f"{team.agent.get_plan_markdown(team.id)} {team.agent.list_proposals(team.id)}"
+
+
+def test_a_member_keeps_their_seat_in_a_planners_room(team: Team) -> None:
+    room = team.request(RENAME)
+    with pytest.raises(Problem, match="All members decide"):
+        team["ben"].api.remove_participant(room, team.uid("ben"))
+
+
 def test_a_private_objection_changes_no_public_count(team: Team) -> None:
     room = team.propose("Where do we eat?", resolve("Luigi", "We eat at Luigi."))
     team.agree(room, "ana", "cem")

@@ -46,7 +46,7 @@ def test_an_objection_leads_to_a_revision_to_which_all_agree(
     [question] = read(client, room, cleo).you.questions
     client.api.answer_question(cleo, question=question.id, answer="Only by telephone.")
     client.api.object_to_proposal(room, ben, text="I have stage fright.", private=True, veto=True)
-    assert read(client, room).proposal.is_vetoed
+    assert not read(client, room).proposal.is_vetoed
 
     with ApiClient.at(server.url, issue_local_token(server.state, ana)).http as http:
         paths = [f"/rooms/{room}{view}" for view in ("", "/details", "/events", "/record.md")]

@@ -23,7 +23,7 @@ def test_entries_are_superseded_and_safe_to_repeat(client: ApiClient) -> None:
     path = "/projects/ledger/context"
     first, second, third, again = (add(client, "ledger", value=budget(amount)) for amount in (20, 30, 20, 20))
     assert third == again
-    assert [note["text"] for note in client.http.get(path).json()] == ["Budget: at most 20 GBP"]
+    assert [note["text"] for note in client.http.get(path).json()] == ["Budget: at most 20 GBP for each decision"]
     history = client.http.get(path, params={"superseded": True}).json()
     assert [entry.get("superseded_by") for entry in history] == [None, third, second]
     assert client.http.post(path, json={"text": "No limit.", "supersedes": first}).status_code == 409

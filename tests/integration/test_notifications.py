@@ -203,7 +203,8 @@ async def test_invitation_is_sent_once_under_the_rooms_uid(group: Group) -> None
 async def test_the_room_that_ends_a_meeting_cancels_its_invitation(group: Group) -> None:
     await group.count("fri")
     sent = await group.deliver()
-    group.configure("b", ends=[line.id for line in (await group.read_decision()).lines])
+    ends = [line.id for line in (await group.read_decision()).lines]
+    group.configure("b", ends=ends, lists=[replace(WHEN, changes=["sun"])])
     await group.count("sun")
 
     await group.count("sun", submission=CloseRequested())

@@ -102,7 +102,8 @@ function renderPeople(state) {
   const mayChange = state.may_manage && !state.config.has_planner;
   /** @param {string} uid */
   const renderExit = (uid) => {
-    if (uid === me.uid) return quietButton("Leave", () => openLeaveDialog(state));
+    const mustStay = state.config.has_planner && state.status === "open" && !state.is_guest;
+    if (uid === me.uid) return !mustStay && quietButton("Leave", () => openLeaveDialog(state));
     return mayChange && quietButton("Remove", () => openRemovalDialog(state, uid));
   };
   /** @param {string} uid @param {number} index */

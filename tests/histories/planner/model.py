@@ -163,7 +163,7 @@ class Project:
 
     def _lasts(self, room: Room, now: datetime) -> bool:
         """Whether a request is open, got its answer within a day, or has a line that stands and is not one-off."""
-        is_one_off = room.rule.topic == ONE_OFF and not room.is_revised
+        is_one_off = room.rule.topic == ONE_OFF
         if room.is_adopted and not room.ended_at and (self.is_challenged(room) or not is_one_off):
             return True
         return room.closed_at is None or now < (room.ended_at or room.closed_at) + _DAY

@@ -10,8 +10,8 @@ from negotiation.debate.approval import answer_request, is_remembered
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.state import Debate
 from parley.rooms.public_debate import Approval
-from parley.rooms.submissions import DeadlineChanged, RoomCancelled
-from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator
+from parley.rooms.submissions import DeadlineChanged, ProfileChanged, RoomCancelled
+from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 
 pytestmark = pytest.mark.usefixtures("without_autogen")
 
@@ -136,3 +136,24 @@ async def test_a_withdrawn_request_is_remembered_for_a_day():
 
     assert (await read_answer(room)).answer == "stop"
     assert [is_remembered(debate, None, room.clock.now() + timedelta(hours=h)) for h in (23, 25)] == [True, False]
+
+
+@pytest.mark.parametrize("has_planner", [True, False])
+@pytest.mark.parametrize("kind", ["limits", "doubts"])
+async def test_a_limit_that_a_private_objection_teaches_shows_only_once_that_is_lifted(has_planner: bool, kind: str):
+    room = DebateHarness(ScriptedMediator([make_proposal("We have pizza.")]), Debater("ana"), Debater("ben"))
+    if has_planner:
+        await room.open_planner_room("Dinner", "We have pizza.")
+        await insist(room)
+    await room.run()
+    await agree(room, "ana")
+    before = await room.read("ana")
+
+    await room.send(Object("ben", "I am allergic to pizza.", is_private=True))
+    setattr(room.twins["ben"], kind, ("pizza",))
+    await room.send(ProfileChanged(person="ben"))
+    await room.pause()
+    assert await room.read("ana") == before
+
+    shown = (await room.send(LeaveToTwin("ben"))).proposal
+    assert (shown.is_vetoed, shown.is_provisional) == (kind == "limits", kind == "doubts")

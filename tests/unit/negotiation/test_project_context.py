@@ -13,7 +13,7 @@ from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, Projec
 from parley.options import Expense, Facts, Option, make_option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.config import RoomConfig
-from parley.rooms.requests import OptionRequest
+from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, read_record
@@ -132,3 +132,19 @@ def test_only_prices_that_certainly_exceed_a_budget_break_it() -> None:
     assert find_broken_budget(asked, price(30, 20)) == ""
     assert find_broken_budget(asked, price(30, euros=900)) == ""
     assert find_broken_budget(replace(asked, admits_guests=True), price(51)) == "The project's budget"
+
+
+async def test_the_best_few_keep_to_a_budget_together() -> None:
+    prices = {"Disneyland": 60, "Cornwall": 60, "Kent": 30}
+    options = [OptionRequest(text=label, facts=Facts(costs=[cost(amount)])) for label, amount in prices.items()]
+    listed = ListRequest(name="trips", options=options, picks=2)
+    result = await run(Project(budget(100)), RoomHarness(make_config(PEOPLE, {"lists": [listed], "mode": "poll"})))
+    assert [option.label for option in result.adopted] == ["Disneyland", "Kent"]
+
+
+@pytest.mark.parametrize(("amounts", "is_broken"), [((30, 30), False), ((30, 31), True)])
+def test_a_budget_per_person_holds_for_each_who_pays(amounts: tuple[int, int], is_broken: bool) -> None:
+    limit = replace(budget(50), limit=Price(amount=50, per="person"), period="total")
+    own = [replace(cost(amount, per="person"), people=[uid]) for uid, amount in zip(PEOPLE, amounts, strict=True)]
+    asked = open_room().config.question.with_context(ProjectContext(budgets=[limit]))
+    assert bool(find_broken_budget(asked, make_option("a", Facts(costs=[cost(20, per="person"), *own])))) == is_broken
