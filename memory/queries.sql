@@ -446,10 +446,13 @@ ORDER BY e.stream, e.version;
 -- ────────────────────────────────────────────────────────────────── leases ──
 -- Times are the database's own, so that machines and a set clock (PARLEY_NOW) do not matter.
 
+-- Returns no row for the twin of an erased person, whose ID must not come back.
 -- name: claim_lease
 INSERT INTO lease (address, owner, epoch, beat_at, transaction_id)
 SELECT address, owner, 1, clock_timestamp(), transaction_id
 FROM unnest(%(address)s::text[], %(owner)s::text[], %(transaction_id)s::text[]) AS call (address, owner, transaction_id)
+WHERE NOT (address ^@ 'twin/' AND EXISTS (SELECT FROM tombstone WHERE mark = mark_of(address))
+           AND NOT EXISTS (SELECT FROM person WHERE uid = split_part(address, '/', 2)))
 ORDER BY address
 ON CONFLICT (address) DO UPDATE SET
     owner = excluded.owner, epoch = lease.epoch + 1, beat_at = excluded.beat_at, released = false,

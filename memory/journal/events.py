@@ -83,7 +83,7 @@ class PostgresJournal:
         self._postgres = postgres
         self._clock = clock
         self._appends = Batcher(self._append_batch)
-        self._ledgers: dict[str, tuple[str, Ledger]] = {}  # with the stamp of their entries, the last used last
+        self._ledgers: dict[str, tuple[str, dict[str, str], Ledger]] = {}  # with their stamps, the last used last
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
@@ -375,19 +375,23 @@ class PostgresJournal:
     async def read_ledger(self, project: str) -> Ledger:
         """Return the ledger of a project's plan. That of an unknown project is empty.
 
-        Every chat message needs several plans, so only new entries are fetched, unless an earlier one was redacted.
+        Every chat message needs several plans, so only entries that are new or have been redacted are fetched.
         """
         where = {"stream": project_address(project), "kinds": [kind.get_kind() for kind in LEDGER_EVENTS]}
-        stamp, ledger = self._ledgers.get(project, ("", Ledger(project)))
-        [(of_known, of_all, head)] = await self._postgres.fetch_all("ledger_stamps", **where, known=ledger.version)
-        if of_known != stamp:
-            ledger = Ledger(project)
-        if head > ledger.version:
-            fetched = await self.query_events("ledger_entries", **where, known=ledger.version, head=head)
-            ledger = ledger.extend(select(fetched, *LEDGER_EVENTS))
+        stamp = await self._postgres.fetch_value("stamp_of_kinds", **where)
+        known_stamp, stamps, ledger = self._ledgers.get(project, ("0:", {}, Ledger(project)))
+        if stamp != known_stamp:
+            known, stamps = stamps, await self._postgres.fetch_value("stamps_of_kinds", **where)
+            changed = [id for id in stamps if known.get(id) != stamps[id]]
+            fetched = select(await self.query_events("events_by_id", ids=changed), *LEDGER_EVENTS)
+            if known.items() <= stamps.items():
+                ledger = ledger.extend(fetched)
+            else:
+                kept = [stored for stored in ledger.entries if known.get(str(stored.id)) == stamps.get(str(stored.id))]
+                ledger = Ledger(project, sorted([*kept, *fetched], key=lambda stored: stored.version))
 
         self._ledgers.pop(project, None)
-        self._ledgers[project] = of_all, ledger
+        self._ledgers[project] = stamp, stamps, ledger
         if len(self._ledgers) > _CACHED_LEDGERS:
             del self._ledgers[next(iter(self._ledgers))]
         return ledger

@@ -6,7 +6,7 @@ from functools import partial
 
 from memory.journal.rows import parse_stored_event
 from memory.postgres import SQL, Connection, Postgres, PostgresStore
-from parley.errors import Fenced
+from parley.errors import Fenced, RequestError
 from parley.identity import new_transaction, twin_address
 from parley.journal import StoredEvent
 from parley.records import Fence
@@ -32,10 +32,16 @@ class PostgresLeases:
 
         Returns:
             The lease's new epoch, and the journal position that is stored with it.
+
+        Raises:
+            RequestError: It is the twin of a person who has been erased (404).
         """
-        [(epoch, position)] = await self._postgres.fetch_batched(
+        claimed = await self._postgres.fetch_batched(
             "claim_lease", address=address, owner=owner, transaction_id=str(new_transaction())
         )
+        if not claimed:
+            raise RequestError("There is no such person.", 404, "Create them first.")
+        [(epoch, position)] = claimed
         return epoch, position
 
     async def assign_host(self, person: str, hosts: Sequence[str]) -> str:

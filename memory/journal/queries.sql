@@ -97,16 +97,14 @@ SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_pla
 UNION
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true' AND input_version > handled_version;
 
--- A stamp changes with a redaction. The first is of the entries up to a known version, and the second of all.
--- name: ledger_stamps
-SELECT concat(count(*) FILTER (WHERE version <= %(known)s), ':', sum(xmin::text::bigint) FILTER (WHERE version <= %(known)s)),
-       concat(count(*), ':', sum(xmin::text::bigint)), coalesce(max(version), 0)
-FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
+-- It changes with every new or redacted event, and is quicker to read than `stamps_of_kinds`.
+-- name: stamp_of_kinds
+SELECT concat(count(*), ':', sum(xmin::text::bigint)) FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
 
--- name: ledger_entries
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]) AND version > %(known)s AND version <= %(head)s
-ORDER BY version;
+-- By event ID, the transaction that last wrote it. That changes with a redaction.
+-- name: stamps_of_kinds
+SELECT coalesce(jsonb_object_agg(id, xmin::text), '{}')
+FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
 
 -- name: stream_stamp
 SELECT concat(count(*), ':', sum(xmin::text::bigint)) FROM event WHERE stream = %(stream)s;

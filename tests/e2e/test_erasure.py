@@ -162,9 +162,8 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
 
     assert_erases(owner, isolated, f"/people/{people[2]}", "wendelin", "Bucephalus")
 
-    wait_for(
-        lambda: owner.room(room)["progress"]["turnout"] == {"answered": 1, "expected": 2}, "the room expects one fewer"
-    )
+    turnout = {"answered": 1, "expected": 2, "counts": "answered"}
+    wait_for(lambda: owner.room(room)["progress"]["turnout"] == turnout, "the room expects one fewer")
     owner.api.cast_vote(room, people[1], option="Golf")
     assert owner.api.wait_for_result(room).status == "closed"
     assert owner.room(room)["winner"] == "Golf"
