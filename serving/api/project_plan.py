@@ -254,6 +254,7 @@ async def reword_task(services: Services, access: Access, id: Uid, line: Uid, bo
 @operation(is_member("id"))
 async def delete_task(services: Services, access: Access, id: Uid, line: Uid, person: Member = None) -> None:
     """Take a task that you have added out of the plan."""
+    await services.adapters.registry.get_project(id)
     member = await identify_member(person, id, services, access)
     await services.adapters.plans.append(id, lambda plan: admit_deletion(plan, line, member.uid))
 

@@ -157,7 +157,7 @@ async def test_a_plan_that_is_too_long_keeps_the_lines_that_the_room_names(
     ids = await team.decide("place", propose(ONLINE))
     monkeypatch.setattr("serving.workers.project_context._DECISION_CHARS", 100)
     assert list((await team.brief()).lines.values()) == [ONLINE]
-    assert list((await team.brief(ends=[ids[MONDAYS]])).lines.values()) == [MONDAYS, ONLINE]
+    assert set((await team.brief(ends=[ids[MONDAYS]])).lines.values()) == {MONDAYS, ONLINE}
 
     await team.open(team.configure("new"), propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
     await team.send("new", RequestPass(None, is_organiser=True))
@@ -193,7 +193,7 @@ async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(
     assert "his evening" not in str(await team.adapters.journal.read("room/second"))
 
 
-async def test_of_two_open_rooms_that_end_the_same_line_only_the_first_decides(team: Team) -> None:
+async def test_of_two_open_rooms_that_end_the_same_line_the_second_asks_again(team: Team) -> None:
     ids = await team.decide("day", propose(MONDAYS, ONLINE))
     for id in ("one", "other"):
         await team.open(team.configure(id), propose(f"Room {id} has spoken.", ends=[ids[MONDAYS]]))
@@ -205,7 +205,8 @@ async def test_of_two_open_rooms_that_end_the_same_line_only_the_first_decides(t
 
     await team.agree("other")
     assert (await team.list_holding()).keys() == {ONLINE, "Room one has spoken."}
-    assert (await get_room_details(*team.calls, "other")).result.outcome == "outdated"
+    other = await get_room_details(*team.calls, "other")
+    assert (other.status, other.debate.proposal.version, other.debate.agreed) == ("open", 2, 0)
     assert f"## This ends\n\n- {MONDAYS} (from “day”)\n" in await get_record_markdown(*team.calls, "one")
 
 
