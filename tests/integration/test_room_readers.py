@@ -180,8 +180,9 @@ async def assign_tasks(ana: Ana) -> dict[str, str]:
 
 async def end_line(ana: Ana, line: str) -> None:
     """Adopt a poll that ends a line of the plan."""
+    listed = make_list("film", "up", "heat", changes=["up"])
     adapters = ana.adapters
-    config = make_config(("ana", "ben"), {"lists": [make_list("film", "up", "heat")], "expected": 2}, room="change")
+    config = make_config(("ana", "ben"), {"lists": [listed], "expected": 2}, room="change")
     context = replace(config.question.project_context, ends=(line,))
     room = RoomHarness(replace(config, question=replace(config.question, project_context=context)))
     room.journal = adapters.journal

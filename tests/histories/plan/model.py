@@ -88,7 +88,11 @@ class Club:
         """Whether the plan would be further over a limit with the room's lines than without them."""
         rest = [line for line in self.list_holding() if line not in room.ends]
         excess = zip(self._measure_excess(rest + room.lines), self._measure_excess(rest), strict=True)
-        return any(after > before for after, before in excess)
+        shared = sum(line.euros for line in rest + room.lines if line.payer is None)
+        payers = {line.payer for line in room.lines if line.euros} - {None}
+        own = [sum(line.euros for line in room.lines if line.payer == payer) for payer in payers]
+        is_over_budget = any(shared + euros > PROJECT_EUROS_A_MONTH for euros in own)
+        return is_over_budget or any(after > before for after, before in excess)
 
     def _measure_excess(self, lines: list[Line]) -> list[int]:
         """Return by how much these lines exceed each limit."""
