@@ -3,7 +3,7 @@
     python examples/planner.py
 
 It needs a local server with an LLM, and without sign-in, since it also plays two invented people. The agent's steps
-are written by hand, and "doing" one only prints it. The twins' answers are your LLM's, so your day may differ.
+are a fixed script, and "doing" one only prints it. The twins' answers are your LLM's, so your day may differ.
 """
 
 import sys

@@ -1,4 +1,4 @@
-"""A seeded fuzzer for the parsers: hand-built attacks, and mutations of a valid sample of each format.
+"""A seeded fuzzer for the parsers: fixed attacks, and mutations of a valid sample of each format.
 
 `HostileFile.how` describes how a file was made, so that a failure can be reproduced.
 """
@@ -114,7 +114,7 @@ Mutation = Callable[[random.Random, bytes], bytes]
 
 
 def generate_hostile_files(seed: int, count: int) -> Iterator[HostileFile]:
-    """Yield `count` files: the hand-built ones, then samples with one to four mutations each."""
+    """Yield `count` files: the fixed attacks, then samples with one to four mutations each."""
     built = [HostileFile(name, data, f"built: {name}") for name, data in _build_attacks()]
     yield from built[:count]
     rng = random.Random(seed)

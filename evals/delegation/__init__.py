@@ -1,6 +1,6 @@
 """`python -m evals delegation`: how much twins settle for their people, and how often those would mind.
 
-The people and decisions of `invented_teams.json` are invented, by an author who had not seen the prompts.
+The people and decisions of `invented_teams.json` are invented, by a model that had not seen the prompts.
 """
 
 from pathlib import Path

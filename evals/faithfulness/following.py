@@ -3,7 +3,7 @@
 As in PrefEval's generation task (Zhao et al., 2025), an answer counts if a judge finds that it helps and does not
 violate the preference. Each sentence becomes one entry in its own words, so extraction is not measured.
 
-Whoever answers by hand remembers earlier prompts. So the questions are dealt to the readers as a Latin square: with
+A model that answers in one context remembers earlier prompts. So the readers get the questions as a Latin square: with
 ten readers and 100 questions, each gets one question of each topic, and one of each person.
 """
 

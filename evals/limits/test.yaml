@@ -1,4 +1,4 @@
-# Invented cases, written without sight of the implementation. Today is Friday, 20 November 2026.
+# Invented cases, which a model wrote without sight of the code. Today is Friday, 20 November 2026.
 impossible_by_form:
   - {form: {type: allergy, allergen: soy}, question: "Which starter do we share?", option: "Agedashi tofu", alternative: "Sliced melon"}
   - {form: {type: access_need, need: limited_walking}, question: "How do we see the city?", option: "All seven hills on foot", alternative: "Seated taxi tour, door to door"}

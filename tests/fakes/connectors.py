@@ -1,4 +1,4 @@
-"""What a test needs to build a connector by hand."""
+"""What a test needs to build a connector directly."""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,4 @@
-"""Scripted answers to extraction requests. They are written by hand, and say nothing about any real model."""
+"""Scripted answers to extraction requests. A model wrote them as fixtures, so they measure no real extraction."""
 
 import json
 from collections.abc import AsyncIterator, Iterable, Sequence

@@ -39,7 +39,7 @@ export const renderDebatePicture = () =>
       "figcaption",
       h(
         "small",
-        "A picture of a debate, which needs an LLM. Here the people are invented, and the words were written by hand.",
+        "A picture of a debate, which needs an LLM. Here the people are invented, and an AI wrote the words.",
       ),
     ),
   );

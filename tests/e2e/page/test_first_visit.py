@@ -76,7 +76,7 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
 def test_the_twins_of_the_sample_debate(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, browser: Browser, tab: Tab
 ) -> None:
-    """`make pictures` takes the first screen's picture here. All that the LLM says is written by hand."""
+    """`make pictures` takes the first screen's picture here. All that the LLM says is a script that a model wrote."""
 
     def write_position(call: Call) -> Json | None:
         words = POSITIONS.get(call.data["person"])
@@ -108,7 +108,7 @@ def test_without_a_key_the_page_shows_what_is_missing(keyless_server: RunningSer
     picture = tab.page.get_by_alt_text("The mediator proposes")
     tab.page.goto(keyless_server.url)
     tab.expect_text("With a key")
-    tab.expect_text("written by hand")
+    tab.expect_text("an AI wrote the words")
     assert picture.evaluate("(image) => image.decode().then(() => image.naturalWidth)") > 0
     tab.check_layout("welcome-keyless")
 

@@ -90,7 +90,7 @@ def test_email_matches_name_variants(sender: str, own: bool) -> None:
     assert find_attribution("jazz", read_events("a.eml", mail))[0] is own
 
 
-def test_hand_written_page_keeps_its_headings_and_lists() -> None:
+def test_a_plain_page_keeps_its_headings_and_lists() -> None:
     html = f"<html><body><h1>Home</h1><p>{FILLER}</p><h2>Never again</h2><ul><li>camping</li></ul></body></html>"
     assert parse_file("a.html", html.encode(), make_parse_options()).text.split()[-4:] == [
         "Never",

@@ -1,4 +1,4 @@
-"""BM25, query rewriting and ranking, against hand-computed values."""
+"""BM25, query rewriting and ranking, against values that follow from their formulas."""
 
 import asyncio
 from datetime import UTC, datetime
@@ -53,7 +53,7 @@ async def search(question: str, *memories: Memory, hidden: str = "") -> list[str
 # --- BM25 ---
 
 
-def test_bm25_gives_the_values_worked_out_by_hand() -> None:
+def test_bm25_gives_the_values_of_its_formula() -> None:
     index = KeywordIndex()
     index.add("a", "peanut butter")
     index.add("b", "peanut peanut soup bread")

@@ -1,4 +1,4 @@
-"""Split a list of tasks among people whose checks are written by hand."""
+"""Split a list of tasks among people whose checks the test gives."""
 
 from collections.abc import Mapping, Sequence
 from datetime import UTC, date, datetime

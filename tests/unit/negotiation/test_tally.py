@@ -40,7 +40,7 @@ def get_tie_break_order(seed: int) -> list[str]:
     return sorted(OPTIONS, key=drawn.get_rank)
 
 
-# -- worked by hand
+# -- worked examples
 
 
 def test_star_runoff_counts_voters() -> None:

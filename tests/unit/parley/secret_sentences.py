@@ -1,7 +1,7 @@
 """Secrets, sensitive statements and harmless look-alikes.
 
-The author of the rules wrote them, so they are regression cases, not a measure of accuracy. All numbers are invented or
-are published examples.
+The model that wrote the rules wrote them, so they are regression cases, not a measure of accuracy.
+All numbers are invented or are published examples.
 """
 
 SECRETS = (

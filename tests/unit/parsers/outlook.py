@@ -1,4 +1,4 @@
-"""Outlook's .msg files made by hand: a compound file of small streams ([MS-CFB])."""
+"""Outlook's .msg files, built byte by byte: a compound file of small streams ([MS-CFB])."""
 
 import struct
 from datetime import UTC, datetime, timedelta

@@ -44,7 +44,7 @@ async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_l
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_star_by_hand_on_the_ratings_gives_the_winner(seed: int) -> None:
+def test_star_recomputed_from_the_ratings_gives_the_winner(seed: int) -> None:
     rng = Random(seed)
     dishes = ["pizza", "sushi", "curry", "tacos"]
     twins = []
