@@ -37,10 +37,7 @@ export const renderDebatePicture = () =>
     ),
     h(
       "figcaption",
-      h(
-        "small",
-        "A picture of a debate, which needs an LLM. Here the people are invented, and an AI wrote the words.",
-      ),
+      h("small", "A picture of a debate, which needs an LLM. Here the people are invented, and an AI wrote the words."),
     ),
   );
 
