@@ -1082,7 +1082,8 @@ WITH topics AS (
         SELECT %(stream)s || '/topic/' || md5(split_part(topic, '|', 1)) FROM topics
         UNION SELECT %(stream)s || '/hidden'))
 ), keyed AS (
-    SELECT id, item_of(payload) AS item, file_of(payload) AS sha256
+    SELECT id, item_of(payload) AS item, file_of(payload) AS sha256,
+           int8range((payload ->> 'start')::bigint, (payload ->> 'end')::bigint) AS bytes
     FROM unnest((SELECT %(keys)s::text[])) AS given,
          LATERAL (SELECT id, payload FROM event WHERE stream = %(stream)s AND key = given LIMIT 1) found
 ), wanted AS (
@@ -1094,10 +1095,14 @@ WITH topics AS (
     UNION SELECT id FROM event
           WHERE stream = %(stream)s AND kind = 'preference_stated'
             AND file_of(payload) = ANY(ARRAY(SELECT DISTINCT sha256 FROM keyed WHERE item IS NULL))
+            AND int8range((payload #>> '{statement,span,start}')::bigint, (payload #>> '{statement,span,end}')::bigint)
+                && (SELECT range_agg(bytes) FROM keyed WHERE item IS NULL)
     UNION SELECT stated.id FROM keyed,
           LATERAL (SELECT id, kind FROM event WHERE stream = %(stream)s AND item_of(payload) = keyed.item OFFSET 0) stated
           WHERE kind = 'preference_stated'
-    UNION SELECT id FROM keyed)
+    UNION SELECT id FROM keyed
+    UNION SELECT (SELECT id FROM event WHERE stream = %(stream)s AND key = given LIMIT 1)
+          FROM unnest((SELECT %(context)s::text[])) AS given)
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.id = ANY(ARRAY(

@@ -119,7 +119,7 @@ class FileReader:
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
-        events = await self._history.read_claims(keys=await self._queue.list_keys(ids))
+        events = await self._history.read_claims(context=await self._queue.list_keys(ids))
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
@@ -191,7 +191,8 @@ class FileReader:
         unclear = {texts[index].sha256 for index in extraction.doubts}
         uploads |= {sha256: replace(uploads[sha256], project=None) for sha256 in uploads.keys() & unclear}
         ids = {text.id for text in found}
-        keys = await self._queue.list_keys(ids)
+        keys = {text.stored.key for text in found}
+        context = await self._queue.list_keys({text.id for text in found if text.is_calendar_note})  # may span chunks
 
         named = build_name_events([text.stored for text in found], extraction.names) if stores.keeps_names else []
         unread = {texts[index].sha256 for index in extraction.unread} & uploads.keys()
@@ -205,7 +206,7 @@ class FileReader:
             """
             statements = [extracted.statement for of_text in found.values() for extracted in of_text]
             sources = [text.source for text in found]
-            events = await FileQueries(query, uid).read_claims(statements, sources, keys)
+            events = await FileQueries(query, uid).read_claims(statements, sources, keys, context)
             claims = ClaimHistory(self._author, events)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:

@@ -10,8 +10,8 @@ from contextvars import ContextVar
 
 from parley.system.concurrency import bind_variable
 
-# Niceness 6 gets a quarter of the normal share of a core. Only Linux sets niceness per thread.
-_BACKGROUND_POOL = ThreadPoolExecutor(None, "background", os.nice, (6 if sys.platform == "linux" else 0,))
+# An import's worker has niceness 6, so its words come before its vectors. Only Linux sets niceness per thread.
+_BACKGROUND_POOL = ThreadPoolExecutor(None, "background", os.nice, (14 if sys.platform == "linux" else 0,))
 _is_low_priority = ContextVar("is_low_priority", default=False)
 
 

@@ -38,6 +38,7 @@ class FileQueries:
         found: Collection[Statement] = (),
         texts: Iterable[SourceText] = (),
         keys: Collection[str] = (),
+        context: Collection[str] = (),
     ) -> list[StoredEvent]:
         """Return the earlier events against which newly extracted statements are checked, oldest first.
 
@@ -47,7 +48,8 @@ class FileQueries:
         Args:
             found: Earlier statements on their topics are included. A secret with an end can concern any topic.
             texts: So are the statements on whatever their sentences stated before.
-            keys: So are the texts with these keys, and the statements of each message, or of each chunk's document.
+            keys: So are the texts with these keys, and the statements that quote them.
+            context: So are the texts with these keys, without their statements.
         """
         return await self._query(
             "claims",
@@ -56,6 +58,7 @@ class FileQueries:
             all_topics=any(statement.private and statement.valid_until for statement in found),
             sentences=list(fingerprint_texts(text.own_text for text in texts)),
             keys=list(keys),
+            context=list(context),
         )
 
     async def read_keys(self, keys: Collection[str]) -> list[StoredEvent]:

@@ -34,6 +34,7 @@ _SENSITIVE = re.compile(
 )
 
 
+@lru_cache(maxsize=64)  # Each message is checked for each of its neighbours.
 def requests_secrecy(text: str) -> bool:
     """Check whether a text seems to ask to keep something private."""
     return _SECRECY.search(flatten(text)) is not None

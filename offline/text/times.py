@@ -2,6 +2,7 @@
 
 import re
 from datetime import date, timedelta
+from functools import lru_cache
 from itertools import dropwhile
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -82,6 +83,7 @@ class TimePattern(NamedTuple):
         return bool(self.dates or self.weekdays)
 
 
+@lru_cache(maxsize=256)  # Several readers try each phrase.
 def parse_times(text: str, today: date, zone: ZoneInfo) -> ParsedTimes:
     """Find the times in a phrase or a short clause. Negation is left to the caller.
 

@@ -105,10 +105,11 @@ _KEY_FORMATS = (
     r"|\bSG\.[\w-]{16,}\.[\w-]{16,}|(?<!\d)\d{8,12}:AA[\w-]{30,}|(?<=hooks\.slack\.com/services/)[\w/]{20,}"
 )
 _FORMATTED = re.compile(
+    r"(?=[\w.:/-]{15}|://|BEGIN )(?:"  # Most places fail this test, and are spared the others.
     r"://[^\s/:@]{0,200}:(?!\$?\{)([^\s/@]{1,200})@"
     r"|BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----(?=(?s:.){0,150}?[A-Za-z\d+/]{15})((?:(?!-----END)(?s:.)){1,10000})"
     rf"|({_KEY_FORMATS})"
-    r"|(?<![\w/.=?&#%@+-])((?=\w{24})(?=\w*[a-z])(?=\w*[A-Z])(?=(?:[A-Za-z]*+\d++){3})[A-Za-z\d]{24,}+)(?![\w/@])",
+    r"|(?<![\w/.=?&#%@+-])((?=\w{24})(?=\w*[a-z])(?=\w*[A-Z])(?=(?:[A-Za-z]*+\d++){3})[A-Za-z\d]{24,}+)(?![\w/@]))",
     re.ASCII,
 )
 _HINT = re.compile(

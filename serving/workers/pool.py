@@ -22,7 +22,7 @@ type WorkerStep[T] = Callable[..., Awaitable[T]]
 _RECOUNT_S = 2.0
 _HANDOVER_S = 0.5
 _THREADS = ThreadPoolExecutor(thread_name_prefix="job")
-_LOW_PRIORITY_THREAD = ThreadPoolExecutor(1, "job", os.nice, (10 if sys.platform == "linux" else 0,))
+_LOW_PRIORITY_THREAD = ThreadPoolExecutor(1, "job", os.nice, (6 if sys.platform == "linux" else 0,))
 """Gives chats priority over jobs. Only a thread is niced, because Ray may reuse the worker for an actor."""
 
 

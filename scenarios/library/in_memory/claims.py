@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 
 from ingestion.events.versions import get_file_hash, get_item_id
+from parley.events.imports import ChunkImported
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, RestrictionsKept, Retracted
 from parley.journal import StoredEvent, select, select_events
 
@@ -11,6 +12,7 @@ type _Mark = tuple[str, str | None]
 
 _RULING: _Mark = ("ruling", None)
 _ANY_STATEMENT: _Mark = ("statement", None)
+_BLOCK_BYTES = 4096
 
 
 class ClaimIndex:
@@ -26,7 +28,13 @@ class ClaimIndex:
         return self._look_up([_RULING])
 
     def find(
-        self, topics: Collection[str], sentences: Collection[str], keyed: Sequence[StoredEvent], *, all_topics: bool
+        self,
+        topics: Collection[str],
+        sentences: Collection[str],
+        keyed: Sequence[StoredEvent],
+        context: Sequence[StoredEvent],
+        *,
+        all_topics: bool,
     ) -> list[StoredEvent]:
         """Return what `FileQueries.read_claims` describes, and all rulings with the statements that they name."""
         rulings = self.list_rulings()
@@ -35,8 +43,8 @@ class ClaimIndex:
 
         marks = [_mark_topic(topic) for topic in topics]
         marks += [("id", id) for ruling in select_events(rulings, Corrected, Retracted, Forgotten) for id in ruling.ids]
-        marks += [_mark_source(stored) for stored in keyed]
-        found = [*rulings, *keyed, *self._look_up([_ANY_STATEMENT] if all_topics else marks)]
+        marks += [mark for stored in keyed for mark in _mark_place(stored)]
+        found = [*rulings, *keyed, *context, *self._look_up([_ANY_STATEMENT] if all_topics else marks)]
         return sorted({stored.version: stored for stored in found}.values(), key=lambda stored: stored.version)
 
     def _look_up(self, marks: Iterable[_Mark]) -> list[StoredEvent]:
@@ -54,7 +62,7 @@ def _list_marks(stored: StoredEvent) -> set[_Mark]:
         return {_RULING}
 
     statement = stored.event.statement
-    marks = {_ANY_STATEMENT, ("id", str(stored.id)), ("file", get_file_hash(stored.event)), _mark_source(stored)}
+    marks = {_ANY_STATEMENT, ("id", str(stored.id)), *_mark_place(stored)}
     marks.update(map(_mark_topic, (stored.event.topic, *statement.supersedes)))
     marks.update(("sentence", sentence) for sentence in statement.sentences)
     return marks | {_RULING} if statement.correction or stored.event.copy_of else marks
@@ -65,7 +73,12 @@ def _mark_topic(key: str) -> _Mark:
     return "topic", key.partition("|")[0]
 
 
-def _mark_source(stored: StoredEvent) -> _Mark:
-    """Return the mark of the message from which an event comes, or else of its file."""
-    item = get_item_id(stored.event)
-    return ("item", item) if item else ("file", get_file_hash(stored.event))
+def _mark_place(stored: StoredEvent) -> list[_Mark]:
+    """Return the mark of the message from which an event comes, or else those of the blocks of its file."""
+    event = stored.event
+    if item := get_item_id(event):
+        return [("item", item)]
+
+    span = event.statement.span if isinstance(event, PreferenceStated) else stored.narrow(ChunkImported).event
+    blocks = range(span.start // _BLOCK_BYTES, span.end // _BLOCK_BYTES + 1) if span else ()
+    return [("block", f"{get_file_hash(event)}/{block}") for block in blocks]

@@ -63,7 +63,10 @@ class InMemoryFileJournal:
         match name:
             case "claims":
                 keyed = await self.query_events("events_by_key", **given)
-                return self._claims.find(given["topics"], given["sentences"], keyed, all_topics=given["all_topics"])
+                context = await self.query_events("events_by_key", keys=given["context"])
+                return self._claims.find(
+                    given["topics"], given["sentences"], keyed, context, all_topics=given["all_topics"]
+                )
             case "rulings_on_events":
                 return self._claims.list_rulings()
             case "events_by_key":

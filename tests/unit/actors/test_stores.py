@@ -35,7 +35,7 @@ async def test_writes_run_at_a_lower_priority_than_reads() -> None:
     host = LocalStores(Settings(), "a", build)
     usual = os.nice(0)
     calls = (("memory_store", "write"), ("memory_store", "search"), ("graph", "put_facts"), ("graph", "search"))
-    lowered = min(usual + 6, 19)
+    lowered = min(usual + 14, 19)
     assert [await host.invoke(store, Invocation(method, (), {})) for store, method in calls] == [
         lowered,
         usual,
