@@ -38,11 +38,8 @@ class FixedClock:
 @contextmanager
 def bind_sent_time(at: datetime | None) -> Generator[None]:
     """Say when a person sent what the block carries out. A chat service holds that while the server is off."""
-    token = _SENT_AT.set(at)
-    try:
+    with _SENT_AT.set(at):
         yield
-    finally:
-        _SENT_AT.reset(token)
 
 
 def backdate(at: datetime) -> datetime:

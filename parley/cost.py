@@ -72,11 +72,8 @@ _COSTS = ContextVar[list[Cost] | None]("costs", default=None)
 @contextmanager
 def collect_costs(costs: list[Cost]) -> Generator[None]:
     """Append all LLM usage reported inside the block to `costs`, including retries and repairs."""
-    token = _COSTS.set(costs)
-    try:
+    with _COSTS.set(costs):
         yield
-    finally:
-        _COSTS.reset(token)
 
 
 def report_cost(cost: Cost) -> None:

@@ -20,6 +20,7 @@ from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.settings import Settings
+from parley.system.concurrency import consume_exception
 from parley.system.log import current_scope
 
 # Shared by all instances, because a change of the LLM makes a new one.
@@ -88,7 +89,10 @@ class CachedModel:
         context.run(ABANDONED.set, abandoned)
         call = asyncio.create_task(self._load_or_call(person, key, interpret, request), context=context)
         _calls.add(call)
-        call.add_done_callback(_forget_call)
+        call.add_done_callback(_calls.discard)
+        call.add_done_callback(
+            consume_exception
+        )  # Or asyncio logs an abandoned call's failure, with the provider's text.
 
         try:
             return await asyncio.shield(call)
@@ -123,10 +127,3 @@ class CachedModel:
         """Raise `_PromptErased` if an erasure has removed the cache's placeholder for a request hash."""
         if await self._ledger.load_response(person, request) is None:
             raise _PromptErased
-
-
-def _forget_call(call: asyncio.Task[Any]) -> None:
-    """Stop tracking a finished call, and mark its exception as retrieved."""
-    _calls.discard(call)
-    if not call.cancelled():
-        call.exception()  # Otherwise asyncio logs the failure of an abandoned call, with the provider's text.

@@ -91,7 +91,7 @@ class SingleFlight[T]:
         """Return the result of the execution in flight, starting one if there is none."""
         if self._task is None or self._task.done():
             self._task = asyncio.create_task(asyncio.to_thread(self._call))
-            self._task.add_done_callback(_consume_exception)
+            self._task.add_done_callback(consume_exception)
         return await asyncio.shield(self._task)
 
 
@@ -112,7 +112,7 @@ class CachedCall[T]:
         if self._task is None or self._clock() >= self._expires_at:
             self._task = asyncio.create_task(self._ask())
             self._expires_at = self._clock() + self._keep_s
-            self._task.add_done_callback(_consume_exception)
+            self._task.add_done_callback(consume_exception)
         return await asyncio.shield(self._task)
 
 
@@ -151,10 +151,10 @@ async def _wait_for_any(within_s: float, *tasks: asyncio.Task[Any]) -> bool:
 def _abandon(task: asyncio.Task[Any]) -> None:
     """Cancel a task and ignore its outcome."""
     task.cancel()
-    task.add_done_callback(_consume_exception)
+    task.add_done_callback(consume_exception)
 
 
-def _consume_exception(task: asyncio.Task[Any]) -> None:
+def consume_exception(task: asyncio.Task[Any]) -> None:
     """Keep asyncio from logging an exception that was never retrieved."""
     if not task.cancelled():
         task.exception()
@@ -245,11 +245,8 @@ async def finish_all[T](work: Iterable[Awaitable[T]]) -> list[T]:
 @contextmanager
 def bind_variable[T](variable: ContextVar[T], value: T) -> Generator[None]:
     """Set a context variable inside the block, and in the tasks that it starts."""
-    token = variable.set(value)
-    try:
+    with variable.set(value):
         yield
-    finally:
-        variable.reset(token)
 
 
 class CircuitBreaker:
