@@ -1,7 +1,20 @@
-"""Ways to take items from a sequence: in turns, within a size, or in batches."""
+"""Ways to take items from a sequence: by key, in turns, within a size, or in batches."""
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from itertools import chain, zip_longest
+
+
+def group_by[Item, Key: Hashable](items: Iterable[Item], key: Callable[[Item], Key]) -> dict[Key, list[Item]]:
+    """Return the items by their key. The keys, and the items of each, keep their order."""
+    groups: dict[Key, list[Item]] = {}
+    for item in items:
+        groups.setdefault(key(item), []).append(item)
+    return groups
+
+
+def keep_first[Item](items: Iterable[Item], key: Callable[[Item], Hashable]) -> list[Item]:
+    """Return the first item with each key, in order."""
+    return [group[0] for group in group_by(items, key).values()]
 
 
 def interleave[Item](rankings: Iterable[Iterable[Item]]) -> list[Item]:
@@ -11,10 +24,7 @@ def interleave[Item](rankings: Iterable[Iterable[Item]]) -> list[Item]:
 
 def take_turns[Item](items: Iterable[Item], key: Callable[[Item], Hashable]) -> list[Item]:
     """Return the first item with each key, then the second with each, and so on."""
-    groups: dict[Hashable, list[Item]] = {}
-    for item in items:
-        groups.setdefault(key(item), []).append(item)
-    return interleave(groups.values())
+    return interleave(group_by(items, key).values())
 
 
 def take_fitting[Item](items: Iterable[Item], measure: Callable[[Item], int], max_size: float) -> list[Item]:

@@ -14,6 +14,7 @@ from actors.knowing.profile.fold import ProfileFold
 from parley.chat import Answer, PageLink, Receipt, RecordedEntry
 from parley.description import join_phrases
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable
+from parley.iterables import group_by
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
@@ -69,11 +70,8 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
 
     hard = [entry for entry in recorded.entries if entry.value.is_hard and entry.superseded_at is None]
     muted = _find_muted(hard, fold)
-    promises: dict[str, list[ProfileEntry]] = {}
-    for entry in hard:
-        if entry not in muted:
-            promises.setdefault(_choose_promise(entry), []).append(entry)
-    for promise, entries in promises.items():
+    binding = [entry for entry in hard if entry not in muted]
+    for promise, entries in group_by(binding, _choose_promise).items():
         is_all = _are_named(entries, recorded) and not (recorded.ended or usual or recorded.protected)
         yield f"{promise} this." if is_all else f"{promise} {describe_entries(entries, fold.profile)}."
 

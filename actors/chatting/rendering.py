@@ -35,7 +35,7 @@ from actors.knowing.profile.citations import cite_appointment, cite_calendar, ci
 from actors.knowing.profile.voice import build_style_prompt
 from actors.knowing.scanning import Line, number_lines
 from parley.description import format_day, format_period
-from parley.iterables import interleave, take_within
+from parley.iterables import interleave, keep_first, take_within
 from parley.llm.answers import compose_conversation
 from parley.llm.masking import mask_json, mask_text
 from parley.ports import ChatMessage, Tool
@@ -177,13 +177,8 @@ def name_call(tool: Tool) -> str:
 def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[ChatMessage]:
     """Return the latest turns that fit into a quarter of the tokens of the first evidence. A long one is shortened."""
     tokens = evidence_tokens * _FIRST_LOOK_SHARE / 4
-    fitting: list[ChatMessage] = []
-    for turn in reversed(history):
-        content = turn.content[:_MAX_TEXT_CHARS]
-        tokens -= estimate_tokens(content)
-        if tokens < 0:
-            break
-        fitting.append(ChatMessage(role=turn.role, content=content))
+    shortened = (ChatMessage(role=turn.role, content=turn.content[:_MAX_TEXT_CHARS]) for turn in reversed(history))
+    fitting = take_within(shortened, lambda turn: estimate_tokens(turn.content), tokens)
     return list(dropwhile(lambda turn: turn.role != "user", reversed(fitting)))  # Some servers insist on that start.
 
 
@@ -353,14 +348,12 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
 
 def _present_deadlines(request: AnswerRequest) -> Iterator[EvidenceItem]:
     """Yield the open tasks of the owner's calendars, each once, those nearest to today first. A guest gets none."""
-    nearest: dict[str, KnownBusy] = {}
-    for known in sorted(request.profile.deadlines, key=lambda known: abs(known.busy.start - request.now)):
-        nearest.setdefault(known.busy.title, known)
-
-    for title, known in nearest.items() if request.is_owner else ():
+    nearest_first = sorted(request.profile.deadlines, key=lambda known: abs(known.busy.start - request.now))
+    for known in keep_first(nearest_first, lambda known: known.busy.title) if request.is_owner else ():
         due = format_day(known.busy.start.date())
         evidence = replace(cite_appointment(known, request.zone), quote=f"a task is due on {due}")
-        yield EvidenceItem(evidence, _CALENDAR, encode_line({"open task": title[:_MAX_QUOTE_CHARS], "due": due}))
+        line = encode_line({"open task": known.busy.title[:_MAX_QUOTE_CHARS], "due": due})
+        yield EvidenceItem(evidence, _CALENDAR, line)
 
 
 def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> EvidenceItem:

@@ -1,6 +1,5 @@
 """Split a person's texts into sentences, so that "forget" can remove one sentence and keep the others."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence, Set
 from typing import NamedTuple
 
@@ -11,6 +10,7 @@ from actors.knowing.profile.citations import (
 )
 from actors.knowing.profile.memories import cite_memory
 from parley.events.twin import Remainder
+from parley.iterables import group_by
 from parley.profile.entries import ProfileEntry
 from parley.profile.withheld import fingerprint_sentence, split_as_stored
 from parley.records import Evidence, Memory
@@ -69,10 +69,7 @@ def cut_sentences(sources: Iterable[SplitText], sentences: Set[str]) -> tuple[li
 
     A passage of a file is not listed if any of its sentences remain.
     """
-    events: dict[str, list[SplitText]] = defaultdict(list)
-    for source in sources:
-        events[source.event_id].append(source)
-
+    events = group_by(sources, lambda source: source.event_id)
     event_ids: list[str] = []
     left: list[Remainder] = []
     for event_id, parts in events.items():

@@ -5,7 +5,6 @@ journaled together with the queue's progress, under the import's transaction ID,
 of the upload.
 """
 
-from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence, Set
 from copy import replace
 from datetime import datetime
@@ -32,6 +31,7 @@ from parley.events.imports import FileUnread, TextWithheld
 from parley.events.project import SentencesWithheld
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import project_address, twin_address
+from parley.iterables import group_by
 from parley.journal import NewEvent
 from parley.people import Person
 from parley.profile.entries import ProfileEntry, Statement
@@ -153,10 +153,8 @@ class FileReader:
         for extracted in extraction.statements:
             found[texts[extracted.source]].append(extracted)
 
-        by_upload: defaultdict[str, list[QueuedFile]] = defaultdict(list)  # A connection has many uploads.
-        for file in await self._queue.list_files({text.id for text in texts}):
-            by_upload[file.transaction_id].append(file)
-
+        all_files = await self._queue.list_files({text.id for text in texts})
+        by_upload = group_by(all_files, lambda file: file.transaction_id)  # A connection has many uploads.
         for files in by_upload.values():
             hashes = {file.sha256 for file in files}
             of_upload = {text: found[text] for text in texts if text.sha256 in hashes}

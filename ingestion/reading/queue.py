@@ -10,7 +10,6 @@ whole batch if the LLM fails on any text at all.
 import asyncio
 import logging
 import time
-from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from functools import partial
 
@@ -20,6 +19,7 @@ from ingestion.reading.files import BAD_PASSAGE, Batch, FileReader, ListKnown, w
 from ingestion.steps.stores import IngestionStores
 from memory.journal.text_queue import QueuedFile, QueuedText, TextState
 from parley.errors import LlmError, LlmOverBudget, LlmUnavailable, is_outage
+from parley.iterables import group_by
 from parley.profile.extraction import PreferenceExtractor
 from parley.system.concurrency import finish_all
 from parley.system.log import bind_scope
@@ -34,10 +34,7 @@ _MAX_GATHER_S = 10.0  # for files that are still being parsed
 
 def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
     """Group texts by their file, in order. All messages form one group."""
-    groups: defaultdict[str | None, list[QueuedText]] = defaultdict(list)
-    for text in texts:
-        groups[text.sha256].append(text)
-    return list(groups.values())
+    return list(group_by(texts, lambda text: text.sha256).values())
 
 
 def pack_batches(texts: Sequence[QueuedText], max_chars: int) -> list[Batch]:

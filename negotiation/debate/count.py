@@ -22,6 +22,7 @@ from negotiation.room_state.ending import count_expected
 from negotiation.room_state.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
+from parley.iterables import keep_first
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion, Proposal
@@ -431,10 +432,7 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
 
 def _keep_one_per_person(questions: Iterable[Question]) -> list[Question]:
     """Keep only the first question for each person, so that nobody is asked several things at once in a room."""
-    first: dict[str, Question] = {}
-    for question in questions:
-        first.setdefault(question.person, question)
-    return list(first.values())
+    return keep_first(questions, lambda question: question.person)
 
 
 def _present_question(asked: PrivateQuestion) -> Question:

@@ -12,7 +12,7 @@ from actors.knowing.profile.citations import cite_entries
 from offline.chat.availability import answer_availability
 from offline.text.labels import categorise_terms, read_label
 from offline.text.tables import load_tables
-from parley.iterables import interleave
+from parley.iterables import take_turns
 from parley.profile.claims import is_outdated
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
@@ -105,12 +105,8 @@ class ProfileLookup:
 
         List the newest entries of each type first. Private entries need a direct question.
         """
-        by_type: dict[str, list[ProfileEntry]] = {}
-        for entry in reversed(self.request.profile.current):
-            if not entry.private:
-                by_type.setdefault(entry.value.type, []).append(entry)
-
-        return self._build_reply(interleave(by_type.values()), _MAX_PORTRAIT)
+        newest_first = [entry for entry in reversed(self.request.profile.current) if not entry.private]
+        return self._build_reply(take_turns(newest_first, lambda entry: entry.value.type), _MAX_PORTRAIT)
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
         """Reply with the likes (`sign` 1) or dislikes (-1) that the tables place under a topic, or return None."""

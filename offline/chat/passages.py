@@ -10,6 +10,7 @@ from actors.knowing.similarity import SimilarityService
 from offline.text.sentence_types import keep_statements
 from parley.description import format_day
 from parley.errors import RetrievalError
+from parley.iterables import keep_first
 from parley.profile.entries import Profile, ProfileEntry
 from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.words import collect_stems, measure_overlap, normalise_text
@@ -36,10 +37,9 @@ async def search_passages(question: str, request: AnswerRequest, similarity: Sim
 
     `question` must refer to the twin's person in the first person.
     """
-    unique: dict[object, _Excerpt] = {}
-    for excerpt in _list_excerpts(question, request):
-        unique.setdefault((normalise_text(excerpt.text), excerpt.passage.evidence.speaker), excerpt)
-    excerpts = sorted(unique.values(), key=lambda excerpt: -measure_overlap(question, excerpt.text))[:_MAX_COMPARED]
+    found = _list_excerpts(question, request)
+    unique = keep_first(found, lambda excerpt: (normalise_text(excerpt.text), excerpt.passage.evidence.speaker))
+    excerpts = sorted(unique, key=lambda excerpt: -measure_overlap(question, excerpt.text))[:_MAX_COMPARED]
 
     scores = await _score_excerpts(question, excerpts, similarity)
     ranked = sorted(zip(scores, excerpts, strict=True), key=lambda pair: -pair[0])[:_MAX_SENTENCES]

@@ -7,6 +7,7 @@ from statistics import fmean
 from typing import override
 
 from parley.identity import derive_id
+from parley.iterables import group_by
 from parley.options import MAX_RATING
 from parley.ports import Participant
 from parley.rooms.config import Mode
@@ -50,10 +51,7 @@ class TwinPolicy:
         """Return the honest twin's response, with the verdicts on each list passed through `report`."""
         response = await self.twin.judge(question, draft)
         list_names = {option.id: listed.name for listed in question.lists for option in listed.options}
-        by_list: dict[str | None, list[Verdict]] = {}
-        for verdict in response.twin_verdicts.verdicts:
-            by_list.setdefault(list_names.get(verdict.option), []).append(verdict)
-
+        by_list = group_by(response.twin_verdicts.verdicts, lambda verdict: list_names.get(verdict.option))
         reported = [verdict for honest in by_list.values() for verdict in self.report(honest)]
         return replace(response, twin_verdicts=replace(response.twin_verdicts, verdicts=reported))
 

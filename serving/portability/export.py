@@ -32,6 +32,7 @@ from parley.events.project import MessageWithdrawn
 from parley.events.room import MessageWritten, PersonAsked, Submitted
 from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered, WordsPosted
 from parley.identity import parse_owner, room_address, twin_address
+from parley.iterables import group_by
 from parley.journal import StoredEvent, select
 from parley.people import Person
 from parley.profile.categories import CATEGORY_TITLES
@@ -338,10 +339,7 @@ def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
     """Yield the lines of `chats.md`, with a section for each session."""
     yield "# Chats"
-    sessions: dict[tuple[str, str], list[StoredEvent[ChatTurn]]] = {}
-    for turn in turns:
-        sessions.setdefault((turn.stream, turn.event.session_id), []).append(turn)
-
+    sessions = group_by(turns, lambda turn: (turn.stream, turn.event.session_id))
     for (twin, _), session in sessions.items():
         yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
         for turn in session:

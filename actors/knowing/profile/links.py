@@ -3,7 +3,6 @@
 `actors.knowing.profile.validity` decides what else a link does.
 """
 
-from collections import defaultdict
 from collections.abc import Mapping
 from copy import replace
 from datetime import datetime
@@ -12,6 +11,7 @@ from typing import NamedTuple
 from pydantic import BaseModel, Field
 
 from parley.events.twin import Corrected, EntriesLinked, LinkAnswered, PreferenceStated, Retracted
+from parley.iterables import group_by
 from parley.journal import StoredEvent
 from parley.profile.claims import Claim, identify_claim
 from parley.profile.entries import Correction, ProfileEntry, Statement
@@ -117,9 +117,7 @@ class LinkState(BaseModel):
             return dict(statements)
 
         claims = {id: identify_claim(statement) for id, statement in known.items()}
-        stating: dict[Claim, list[str]] = defaultdict(list)
-        for id, claim in claims.items():
-            stating[claim].append(id)
+        stating = group_by(claims, claims.__getitem__)
 
         revealing = {claim: list(ids) for claim, ids in stating.items()}
         for link in self.list_between(known):

@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 
 from parley.events.imports import DocumentImported, FileUnread
 from parley.events.twin import LimitsConfirmed, MessageUnread
+from parley.iterables import keep_first
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.sources import TOLD, identify_source
 from parley.profile.unread import UnreadCause, UnreadSource
@@ -44,10 +45,8 @@ class UnreadState(BaseModel):
 
     def list_unconfirmed(self) -> list[UnreadSource]:
         """List the `unclear` sources that are not confirmed, oldest first. That also covers what they bring later."""
-        first: dict[str, UnreadSource] = {}
-        for source in self.unclear.values():
-            first.setdefault(source.id, source)
-        return [source for source in first.values() if source.id not in self.confirmed]
+        sources = keep_first(self.unclear.values(), lambda source: source.id)
+        return [source for source in sources if source.id not in self.confirmed]
 
     def select_queued(self, imports: Iterable[UnreadSource], messages: Mapping[int, UnreadCause]) -> list[UnreadSource]:
         """Return the sources of the unread `imports` and waiting `messages` that no confirmation covers.

@@ -1,7 +1,7 @@
 """Normalise event series and expand them with recurring-ical-events."""
 
 import logging
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from typing import Any
@@ -12,6 +12,7 @@ from icalendar import Calendar
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.parsing import describe_unreadable, format_skipped_warning, format_truncated_warning
 from ingestion.parsers.calendars.unreadable import UnreadableEvent
+from parley.iterables import group_by
 
 log = logging.getLogger(__name__)
 
@@ -43,10 +44,7 @@ def expand_events(
     except Exception as error:  # noqa: BLE001  Each library raises its own exceptions.
         log.info("Calendar expansion failed; retrying each series: %s", type(error).__name__)
 
-    series: dict[str, list[Component]] = defaultdict(list)
-    for event in events:
-        series[str(event["UID"])].append(event)
-
+    series = group_by(events, lambda event: str(event["UID"]))
     read = 0
     truncated = 0
     count = 0

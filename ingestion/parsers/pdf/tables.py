@@ -11,6 +11,7 @@ from itertools import pairwise, product
 from typing import Any
 
 from ingestion.parsers.pdf.geometry import TOLERANCE, Box, Place
+from parley.iterables import group_by
 
 type Table = Sequence[Box]  # Its cells.
 
@@ -130,10 +131,8 @@ def _find_gaps(box: Box, places: Iterable[Place]) -> list[tuple[float, float]]:
 
 def _find_stacks(rules: Sequence[Box]) -> list[list[Box]]:
     """Return the rows, from the lowest up, of each run of three or more close horizontal rules with the same ends."""
-    levels: dict[int, list[Box]] = defaultdict(list)
-    for rule in rules:
-        if rule.is_wide:
-            levels[round(rule.bottom)].append(rule)
+    horizontal = [rule for rule in rules if rule.is_wide]
+    levels = group_by(horizontal, lambda rule: round(rule.bottom))
 
     stacks: dict[tuple[int, int], list[list[Box]]] = defaultdict(list)
     for level in sorted(levels):
