@@ -1,25 +1,30 @@
 """The scripted people and judge of a study, and what its trial adds so that any text gives a debate."""
 
-import re
 from collections.abc import Mapping
 from typing import Any
 
 from parley.testing.scripted import reading
 from parley.testing.scripted.mediator import count_support
 from parley.testing.scripted.scenario import Call, Json, Scenario, entry
+from parley.text.sentences import split_sentences
 
-_SENTENCE = re.compile(r"[^\s.!?][^.!?\n]{8,280}[.!?]")
+_FACT_LENGTHS = range(10, 283)
 _MAX_FACTS = 5
 
 
-def _list_sentences(call: Call) -> list[str]:
-    """Return the sentences of a person's files, which follow the question."""
-    return call.data["files"].partition("\n\n")[2].lower().split(". ")
+def _split(text: str) -> list[str]:
+    return [text[start:end] for start, end in split_sentences(text, 0, len(text))]
+
+
+def _count_support_in_files(option: str, call: Call) -> int:
+    """Return how well a person's files, which follow the question, speak of an option."""
+    files = call.data["files"].partition("\n\n")[2]
+    return count_support(option, [sentence.lower() for sentence in _split(files)])
 
 
 def name_favourite(call: Call, _: Scenario) -> Json:
     """Name the option of which the person's files speak best, if they speak well of any."""
-    support = {option: count_support(option, _list_sentences(call)) for option in call.data["options"]}
+    support = {option: _count_support_in_files(option, call) for option in call.data["options"]}
     best = max(support, key=support.__getitem__)
     return {"favourite": best if support[best] > 0 else ""}
 
@@ -27,7 +32,7 @@ def name_favourite(call: Call, _: Scenario) -> Json:
 def respond(call: Call, _: Scenario) -> Json:
     """Object to a proposal if the person's files speak against its headline."""
     headline = call.data["proposal"].partition("\n")[0]
-    return {"objection": "That is not for me."} if count_support(headline, _list_sentences(call)) < 0 else {}
+    return {"objection": "That is not for me."} if _count_support_in_files(headline, call) < 0 else {}
 
 
 def press_button(call: Call, _: Scenario) -> Json:
@@ -39,8 +44,9 @@ def _extract_anything(call: Call) -> Json:
     """Read plain phrases as usual. If the group may hear none, take the first sentences for facts that it may."""
     found = reading.extract(call, Scenario())["statements"]
     if not any(statement["audience"] == "group" for statement in found):
-        sentences = _SENTENCE.findall(call.texts)[:_MAX_FACTS]
-        found += [entry("fact", sentence, quote=sentence, wording=sentence) for sentence in sentences]
+        sentences = [sentence for line in call.texts.splitlines() for sentence in _split(line)]
+        facts = [text for text in sentences if len(text) in _FACT_LENGTHS and text.endswith((".", "!", "?"))]
+        found += [entry("fact", fact, quote=fact, wording=fact) for fact in facts[:_MAX_FACTS]]
     return {"statements": found}
 
 
