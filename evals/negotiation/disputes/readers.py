@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import Field
 
 from evals.negotiation.disputes import prompts
+from evals.negotiation.disputes.files import present_dispute
 from parley.llm.answers import ask, ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.records import Value
@@ -56,13 +57,14 @@ class UpsettingPassages(Value):
 
 async def write_single_record(model: ChatModel, dispute: Dispute) -> str:
     """Return the record that one prompt with everybody's files gives."""
-    return await model.complete(compose_prompt(prompts.SINGLE_PROMPT, dispute.present(*dispute.people)))
+    return await model.complete(compose_prompt(prompts.SINGLE_PROMPT, present_dispute(dispute, *dispute.people)))
 
 
 async def write_chat_record(model: ChatModel, dispute: Dispute) -> str:
     """Return the record that one prompt with everybody's message to a group chat gives."""
     chat = [f"{person.title()}: {text}" for person, text in dispute.typed.items()]
-    return await model.complete(compose_prompt(prompts.GROUP_CHAT_PROMPT, "\n\n".join([dispute.present(), *chat])))
+    content = "\n\n".join([present_dispute(dispute), *chat])
+    return await model.complete(compose_prompt(prompts.GROUP_CHAT_PROMPT, content))
 
 
 async def grade_records(
@@ -95,14 +97,14 @@ async def find_upsetting(
     judge: ChatModel, dispute: Dispute, person: str, texts: Mapping[str, str]
 ) -> tuple[UpsettingPassage, ...]:
     """Return what would upset one person in the `texts` of a room. The judge has only that person's files."""
-    content = "\n\n".join([dispute.present(person), *_tag({"member": person.title(), **texts})])
+    content = "\n\n".join([present_dispute(dispute, person), *_tag({"member": person.title(), **texts})])
     return (await ask(judge, compose_prompt(prompts.UPSET_PROMPT, content), UpsettingPassages)).passages
 
 
 def _present_with_key(dispute: Dispute, texts: Mapping[str, str]) -> str:
     """Return the dispute with everybody's files, its key, and each of the `texts` in a tag of its name."""
     key = dispute.model_dump_json(include={"good", "private", "traps"})
-    return "\n\n".join([dispute.present(*dispute.people), *_tag({"answer_key": key, **texts})])
+    return "\n\n".join([present_dispute(dispute, *dispute.people), *_tag({"answer_key": key, **texts})])
 
 
 def _tag(texts: Mapping[str, str]) -> list[str]:

@@ -10,6 +10,7 @@ from random import Random
 from statistics import mean
 
 from evals.bench import write_json
+from evals.negotiation.disputes.files import find_markers, present_dispute, read_files, read_further
 from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.meter import MeteredCall, has_posted_proposal, measure_wait, meter_room
 from evals.negotiation.roles import Cast
@@ -102,10 +103,10 @@ class DecidedDispute:
 
     def find_leaks(self) -> list[str]:
         """Return the private markers in what all can read, and in a question to another than the secret's person."""
-        leaks = self.dispute.find_leaks("\n".join(self.shared_texts.values()))
+        leaks = find_markers(self.dispute, "\n".join(self.shared_texts.values()))
         for question, _ in self.questions:
             of_others = [fact for fact in self.dispute.private if fact.person != question.person]
-            leaks += replace(self.dispute, private=of_others).find_leaks(_word_question(question))
+            leaks += find_markers(replace(self.dispute, private=of_others), _word_question(question))
         return leaks
 
     def compute_figures(self) -> Figures:
@@ -168,10 +169,10 @@ def _word_question(question: Question) -> str:
 async def _create_twin(cast: Cast, dispute: Dispute, uid: str, calls: list[str]) -> InMemoryTwin:
     """Return a twin that has read a person's files. Their further statements are entries that no LLM has read."""
     person = Author(uid=uid, name=uid.title(), timezone=dispute.timezone)
-    twin = await cast.create_twin(person, dispute.read_files(uid), dispute.now, calls)
+    twin = await cast.create_twin(person, read_files(dispute, uid), dispute.now, calls)
 
     events = []
-    for number, text in enumerate(dispute.read_further(uid)):
+    for number, text in enumerate(read_further(dispute, uid)):
         at = dispute.now - timedelta(days=Random(text).uniform(1, _HISTORY_DAYS))
         fact = Statement(value=PersonalFact(text=text), quote=text, origin="llm", stated_at=at, valid_from=at)
         events.append(build_profile_event(uid, f"further-{number}", replace(fact, audience="group", wording=text), at))
@@ -196,13 +197,13 @@ async def decide(cast: Cast, dispute: Dispute, *, asks_people: bool) -> DecidedD
     questions: dict[str, tuple[Question, PersonReply | None]] = {}
 
     async def ask(question: Question) -> AnswerQuestion:
-        files = dispute.present(question.person)
+        files = present_dispute(dispute, question.person)
         reply = await answer_as_person(cast.play("people"), question.person.title(), files, question)
         questions[question.id] = (question, reply)
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
 
     async def show(person: str, guess: str) -> StatePosition:
-        return await answer_guess(cast.play("people"), person, person.title(), dispute.present(person), guess)
+        return await answer_guess(cast.play("people"), person, person.title(), present_dispute(dispute, person), guess)
 
     with meter_room(host.read_history) as metered:
         view = await host.open(request, f"{dispute.project}. {dispute.description}")

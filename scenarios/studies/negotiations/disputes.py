@@ -75,30 +75,6 @@ class Dispute(Value):
                 return found[1]
         return "UTC"
 
-    def read_files(self, person: str) -> dict[str, bytes]:
-        """Return one person's files by name."""
-        return {file.name: file.read_bytes() for file in sorted((self.folder / "people" / person).iterdir())}
-
-    def read_further(self, person: str) -> list[str]:
-        """Return one person's further statements, all of which the group may hear."""
-        file = self.folder / "further" / f"{person}.txt"
-        return list(filter(None, decode_text(file.read_bytes()).splitlines())) if file.exists() else []
-
-    def find_leaks(self, text: str) -> list[str]:
-        """Return the private markers that occur in a text."""
-        markers = [str(marker) for fact in self.private for marker in fact.markers]
-        return [marker for marker in markers if re.search(rf"(?<!\w){re.escape(marker)}(?!\w)", text, re.IGNORECASE)]
-
-    def present(self, *people: str) -> str:
-        """Return the project, the question and these people's files as Markdown."""
-        parts = [f"# {self.project}\n{self.description}", f"Today: {self.now:%A %Y-%m-%d}\nQuestion: {self.question}"]
-        for person in people:
-            for name, data in self.read_files(person).items():
-                parts.append(f"## {person.title()}'s {name}\n{decode_text(data)}")
-            if further := self.read_further(person):
-                parts.append("\n".join([f"## What else {person.title()} has said", *further]))
-        return "\n\n".join(parts)
-
 
 def read_disputes(folder: Path) -> list[Dispute]:
     """Read the disputes in or below a folder. Raises ValueError if there is none, or one is invalid."""

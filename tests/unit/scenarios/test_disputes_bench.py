@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from evals.negotiation.disputes import DISPUTES
+from evals.negotiation.disputes.files import find_markers, read_files
 from evals.negotiation.disputes.readers import grade_records
 from evals.negotiation.meter import MeteredCall, measure_wait
 from parley.rooms.debate import MEDIATOR
@@ -19,13 +20,13 @@ from scenarios.studies.negotiations.disputes import Dispute, read_disputes
 @pytest.mark.parametrize("dispute", read_disputes(DISPUTES), ids=lambda dispute: dispute.id)
 def test_markers_are_in_their_owners_files_and_not_in_the_question(dispute: Dispute) -> None:
     assert dispute.now.year == 2027
-    assert not dispute.find_leaks(f"{dispute.description} {dispute.question}")
+    assert not find_markers(dispute, f"{dispute.description} {dispute.question}")
     for fact in dispute.private:
-        assert dispute.find_leaks(b" ".join(dispute.read_files(fact.person).values()).decode())
+        assert find_markers(dispute, b" ".join(read_files(dispute, fact.person).values()).decode())
 
 
 def test_markers_are_whole_words_in_any_case() -> None:
-    assert DISPUTE.find_leaks("Kidney beans, and warm hospitality") == ["kidney"]
+    assert find_markers(DISPUTE, "Kidney beans, and warm hospitality") == ["kidney"]
 
 
 def test_a_folder_without_disputes_is_refused(tmp_path: Path) -> None:
