@@ -44,7 +44,6 @@ class Phrase:
         diets: The diets that it claims to suit.
         denied: The diets that it says it does not suit.
         admitted: What it says it is not free from.
-        negated: It has a negation.
         doubtful: It is hedged, or ends in words that are not recognised and may reverse it.
     """
 
@@ -54,7 +53,6 @@ class Phrase:
     diets: set[str] = field(default_factory=set)
     denied: set[str] = field(default_factory=set)
     admitted: set[str] = field(default_factory=set)
-    negated: bool = False
     doubtful: bool = False
 
 
@@ -220,7 +218,7 @@ def _read_phrase(tokens: Sequence[LabelToken]) -> Phrase:
     """Sort a phrase's tokens into the things that it names, and what it claims or denies about diets and contents."""
     tables = load_tables()
     roles = [token.role for token in tokens]
-    phrase = Phrase(negated="negation" in roles, doubtful="hedge" in roles or roles[-1:] == ["unrecognised"])
+    phrase = Phrase(doubtful="hedge" in roles or roles[-1:] == ["unrecognised"])
     failed = "failure" in roles or roles[-1:] == ["negation"]
 
     for index, (role, text) in enumerate(tokens):
