@@ -35,12 +35,14 @@ class Count:
         self._people = poll.question.participants
 
         accepted = poll.history.find_accepted(poll.round)
-        self._counts = [ListCount(poll, listed, now) for listed in poll.question.lists]
+        self._counts: list[ListCount] = []
         self._decisions: list[ListDecision] = []
-        for listed, count in zip(poll.question.lists, self._counts, strict=True):
-            decision = count.decide()
+        for listed in poll.question.lists:
+            earlier = [option for decision in self._decisions for option in decision.adopted]
+            self._counts.append(ListCount(poll, listed, now, earlier=earlier))
+            decision = self._counts[-1].decide()
             if accepted and decision.result.outcome == "all_vetoed":
-                decision = ListCount(poll, listed, now, accepted).decide()
+                decision = ListCount(poll, listed, now, accepted, earlier).decide()
             self._decisions.append(decision)
         if poll.question.project_context.ends:
             self._decisions = _change_all_or_nothing(self._decisions)

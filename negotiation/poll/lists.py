@@ -12,13 +12,14 @@ from negotiation.poll.rules.registry import select_winner
 from negotiation.poll.state import Poll
 from negotiation.poll.tasks.split import split_tasks
 from negotiation.room_state.keeping import KEEPING_LIST
-from parley.options import MAX_RATING, NO_OPINION, Option, OptionList, join_facts, make_option
+from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Attendance, Outcome
 from parley.rooms.results import ListResult, SetAsideReason
 from parley.rooms.verdicts import Verdict
 
 MAX_BEST_ATTENDED = 3
+_TOO_DEAR = "Together, the tasks cost more than the budget allows."
 
 type Ratings = Mapping[str, Mapping[str, float]]
 """From 0 to 5, by person and option ID. An unknown one is missing."""
@@ -48,13 +49,22 @@ class ListCount:
     Args:
         now: Earlier times cannot win.
         accepted: The best attended option that the organiser has accepted, if any.
+        earlier: What the lists before it have picked. It gets what those leave of the budgets.
     """
 
-    def __init__(self, poll: Poll, listed: OptionList, now: datetime, accepted: Attendance | None = None) -> None:
+    def __init__(
+        self,
+        poll: Poll,
+        listed: OptionList,
+        now: datetime,
+        accepted: Attendance | None = None,
+        earlier: Sequence[Option] = (),
+    ) -> None:
         self._poll = poll
         self._listed = listed
         self._now = now
         self._accepted = accepted
+        self._earlier = earlier
         self._options = {option.id: option for option in listed.options}
         self._keep = next((option for option in listed.options if option.keeps_plan), None)
         self._tie_breaker = TieBreaker(list(self._options), poll.config.make_rng("lot"))
@@ -155,7 +165,7 @@ class ListCount:
         question = self._poll.question
         if option.has_begun(self._now, question.zone):
             return "past"
-        if find_broken_budget(question, option):
+        if self._is_too_dear([option.id]):
             return "budget"
 
         excused = self._list_excused(option)
@@ -216,9 +226,8 @@ class ListCount:
         return tuple(picked), next((draw for draw in reversed(draws) if not {*draw} <= {*picked}), ())
 
     def _is_too_dear(self, ids: Sequence[str]) -> bool:
-        question = self._poll.question
-        facts = join_facts([self._options[id].facts for id in ids])
-        return bool(find_broken_budget(question, make_option("All of them", facts, question.project_context.ends)))
+        first, *others = (self._options[id] for id in ids)
+        return bool(find_broken_budget(self._poll.question, first, [*self._earlier, *others]))
 
     def _turn_against(self, picked: Collection[str], options: Sequence[str]) -> Ratings:
         """Return the ratings as they would be if each unknown one were 0 for what is `picked`, and 5 for its rivals."""
@@ -227,6 +236,9 @@ class ListCount:
 
     def _share_out(self) -> ListDecision:
         """Have the solver give each task an owner. That is a guess where the owner's rating of it is unknown."""
+        if self._is_too_dear(list(self._options)):
+            return ListDecision(ListResult(name=self._listed.name, outcome="none_acceptable", note=_TOO_DEAR))
+
         poll = self._poll
         verdicts_by_person = {}
         for person in poll.voters:

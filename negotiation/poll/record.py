@@ -279,8 +279,12 @@ class _Writer:
         for reason, heading in _SET_ASIDE.items():
             if labels := [_name_row(listed, row) for listed, row in rows if row.set_aside == reason]:
                 yield f"{heading}: {_join(labels)}."
-        for option in (row.option for _, row in rows if row.set_aside == "budget" and not self._view.reader.is_guest):
-            yield f"Budget: {quote_text(find_broken_budget(self._config.question, option))}"
+        for listed, row in rows:
+            if row.set_aside == "budget" and not self._view.reader.is_guest:
+                before = self._state.lists[: self._state.lists.index(listed)]
+                earlier = [picked.option for other in before for picked in _list_picked(other)]
+                if budget := find_broken_budget(self._config.question, row.option, earlier):
+                    yield f"Budget: {quote_text(budget)}"
 
         outvoted = []
         for listed, row in rows:

@@ -10,7 +10,7 @@ from decimal import Decimal
 
 from parley.attributes import PAID_ONCE, Price, PriceUnit
 from parley.context import BudgetPeriod, CitedBudget
-from parley.options import Expense, Facts, Meeting, Option
+from parley.options import Expense, Facts, Meeting, Option, join_facts
 from parley.profile.money import find_least_amount, sum_recurring
 from parley.rooms.question import RoomQuestion
 
@@ -22,20 +22,21 @@ _LENGTHS: dict[PriceUnit | None, timedelta] = {
 }
 
 
-def find_broken_budget(question: RoomQuestion, option: Option) -> str:
-    """Return the text of a budget that an option's costs certainly exceed, or "".
+def find_broken_budget(question: RoomQuestion, option: Option, beside: Sequence[Option] = ()) -> str:
+    """Return the text of a budget that an option's costs certainly exceed, with those adopted `beside` it, or "".
 
     In a room that admits guests, the text gives neither the words nor the amount of a project's budget.
     """
     people = len(question.participants)
-    if question.budget and _sum_shared(option.facts, question.budget, people) > question.budget.amount:
+    facts = join_facts([other.facts for other in (*beside, option)]) if beside else option.facts
+    if question.budget and _sum_shared(facts, question.budget, people) > question.budget.amount:
         return f"Budget: at most {question.budget.description}"
 
     is_listed = option.keeps_plan or any(listed.id == option.id for listed in question.options)
     ends = question.project_context.ends if is_listed else option.ends  # A resolution ends only what it names.
     for budget in question.project_context.budgets:
-        payers = {*list_payers(option.facts, budget.limit), *budget.of_payers}
-        bills = [(budget.of_payers.get(payer, budget), make_bill(option.facts, payer)) for payer in ("", *payers)]
+        payers = {*list_payers(facts, budget.limit), *budget.of_payers}
+        bills = [(budget.of_payers.get(payer, budget), make_bill(facts, payer)) for payer in ("", *payers)]
         if any(amount > budget.limit.amount for bill in bills for amount in _list_totals(*bill, people, ends)):
             return _HIDDEN_BUDGET if question.admits_guests else budget.quote
     return ""
