@@ -159,10 +159,11 @@ class _Writer:
     def _explain(self, listed: PollList) -> str:
         """Return one sentence on why a list's picks won, or on why its tasks could not be shared out."""
         tally = self._result.tally
+        note = "".join(counted.note for counted in tally.lists if counted.name == listed.name) if tally else ""
         if listed not in self._decided or listed.outcome == "tied":
-            return "".join(counted.note for counted in tally.lists if counted.name == listed.name) if tally else ""
+            return note
         if listed.kind == "tasks":
-            return "This split weighs what each person likes and is good at against their workload."
+            return f"This split weighs what each person likes and is good at against their workload. {note}".strip()
 
         picked = _list_picked(listed)
         accepted = self._history.find_accepted(self._view.poll.round)

@@ -16,10 +16,15 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import TwinVerdicts, WorkLimits
 from parley.schedule import MAX_SITTING, Period
 
+_ASSUMED = "Assumed: eight hours on each working day, where somebody has not said how much time they have."
+
 
 @dataclass(frozen=True)
 class Split:
-    """The listed tasks in order, as new options with their owners and days. If they do not fit, `note` says why."""
+    """The listed tasks in order, as new options with their owners and days.
+
+    `note` says what it assumed, or why they do not fit.
+    """
 
     options: tuple[Option, ...]
     outcome: Outcome
@@ -46,7 +51,11 @@ def split_tasks(
 
     found = search(problem)
     if found.owners:
-        return Split(tuple(_assign(option, found) for option in listed.options), "decided")
+        workloads = filter(None, (verdicts_by_person[owner].workload for owner in found.owners.values()))
+        is_assumed = any(workload.working_hours and workload.working_hours.assumed for workload in workloads)
+        return Split(
+            tuple(_assign(option, found) for option in listed.options), "decided", _ASSUMED if is_assumed else ""
+        )
     if found.is_impossible:
         return Split((), "all_vetoed", _explain(problem))
     return Split((), "incomplete", "The search stopped before it found a split. It would help to list fewer tasks.")

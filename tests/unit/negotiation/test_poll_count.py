@@ -7,12 +7,14 @@ import pytest
 
 from negotiation.commands import CastVote
 from parley.options import Facts, Task
+from parley.profile.hours import WorkingHours
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import CloseRequested, Joined, Left, ListsReviewed, ProfileChanged, Removed
 from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_list, make_time
 from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, is_firm, name_result
+from tests.unit.negotiation.task_splits import TEN_DAYS
 from tests.unit.wording import Containing
 
 DAY = timedelta(days=1)
@@ -255,3 +257,11 @@ async def test_only_the_owner_of_a_task_is_asked_about_it() -> None:
     poll["ben"].rules_out = frozenset({"site"})
     assert (await poll.count(ProfileChanged(person="ana"), ProfileChanged(person="ben"))).provisional
     assert await poll.list_asked() == {"ana": "unknown"}
+
+
+@pytest.mark.parametrize("assumed", [True, False])
+async def test_a_split_says_if_it_rests_on_assumed_hours(assumed: bool) -> None:
+    poll = ScriptedPoll(TASKS, size=2).rate("51 15")
+    poll["ben"].workload = WorkLimits(working_hours=WorkingHours(period=TEN_DAYS, daily=(8,) * 10, assumed=assumed))
+    await poll.count()
+    assert ("Assumed: eight hours" in str((await poll.read("ana")).record)) == assumed
