@@ -22,7 +22,7 @@ from negotiation.room_state.ending import count_expected
 from negotiation.room_state.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
-from parley.rooms.budgets import find_broken_budget
+from parley.rooms.budgets import find_broken_budget, list_unchecked
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.public_debate import DebateResponse
@@ -294,7 +294,7 @@ def assess_debate(debate: Debate, members: Collection[str]) -> Result:
     elif _is_outdated(debate, debate.proposal):
         outcome = "outdated"
 
-    pending = tuple(_list_pending(debate.list_public_verdicts())) if debate.proposal else ()
+    pending = tuple(_list_pending(debate, debate.list_public_verdicts())) if debate.proposal else ()
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
@@ -336,7 +336,8 @@ def adopt(debate: Debate, assessed: Result, members: Collection[str]) -> Result:
     if not debate.config.has_planner and lead <= 0:
         return replace(undecided, outcome="none_acceptable" if "against" in stances else "no_opinion")
 
-    pending = tuple(_list_pending((check, debate.get_verdict(check.person)) for check in debate.list_twin_verdicts()))
+    checks = [(check, debate.get_verdict(check.person)) for check in debate.list_twin_verdicts()]
+    pending = tuple(_list_pending(debate, checks))
     return replace(
         undecided,
         outcome="decided",
@@ -402,12 +403,14 @@ def _list_absent(debate: Debate) -> dict[int, list[str]]:
     return absent
 
 
-def _list_pending(checks: Iterable[tuple[TwinVerdicts, Verdict]]) -> Iterator[PendingCheck]:
+def _list_pending(debate: Debate, checks: Iterable[tuple[TwinVerdicts, Verdict]]) -> Iterator[PendingCheck]:
     """Yield each reason why the proposal may yet prove impossible for somebody, which makes the result provisional.
 
     There are three kinds: a twin is unsure whether a hard limit is broken, has yet to process some of its person's
-    messages or files, or could not judge because of an error.
+    messages or files, or could not judge because of an error. A budget may also be unable to count a cost.
     """
+    assert debate.proposal is not None
+    yield from list_unchecked(debate.config.question, [debate.proposal.resolution])
     for twin_verdicts, verdict in checks:
         yield from list_pending(twin_verdicts, [verdict])
 

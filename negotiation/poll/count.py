@@ -12,6 +12,7 @@ from negotiation.room_state.limits import ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import derive_id
 from parley.options import Option, OptionList, join_options
+from parley.rooms.budgets import list_unchecked
 from parley.rooms.outcomes import Outcome, PendingCheck, Question
 from parley.rooms.results import Result, Tally
 
@@ -200,6 +201,7 @@ class Count:
             yield from list_pending(twin_verdicts, verdicts)
         if poll.config.unused:
             yield PendingCheck(kind="unused")
+        yield from list_unchecked(poll.question, [adopted for _, _, adopted in self._picks])
 
     def _ask(self, person: str) -> Question | None:
         """Return a person's one question: about a limit in the way of the winner or their vote, or their ballot."""

@@ -18,8 +18,11 @@ def explain_provisional(history: RoomHistory, result: Result, *, is_closed: bool
         return ""
 
     doubt = "the twins could not make sure that this works for everybody."
-    if all(check.kind == "unused" for check in result.pending):
+    kinds = {check.kind for check in result.pending}
+    if kinds <= {"unused", "currency"}:
         doubt = "this may not fit all that the question asks for."
+    if "currency" in kinds:
+        doubt += " The budget cannot count a cost in another currency."
 
     if is_closed:
         return f"{doubt} It holds unless the group changes it. If it does not work for you, ask for a change."

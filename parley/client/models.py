@@ -2286,7 +2286,7 @@ class PublicMessage(Model):
 class PublicPendingCheck(Model):
     """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
 
-    kind: Literal["limit", "absent", "unused", "unread"]
+    kind: Literal["limit", "absent", "unused", "unread", "currency"]
     person: str | None
 
 

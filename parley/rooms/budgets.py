@@ -12,6 +12,7 @@ from parley.attributes import PAID_ONCE, Price, PriceUnit
 from parley.context import BudgetPeriod, CitedBudget
 from parley.options import Expense, Facts, Meeting, Option, join_facts
 from parley.profile.money import find_least_amount, sum_recurring
+from parley.rooms.outcomes import PendingCheck
 from parley.rooms.question import RoomQuestion
 
 _HIDDEN_BUDGET = "The project's budget"
@@ -40,6 +41,14 @@ def find_broken_budget(question: RoomQuestion, option: Option, beside: Sequence[
         if any(amount > budget.limit.amount for bill in bills for amount in _list_totals(*bill, people, ends)):
             return _HIDDEN_BUDGET if question.admits_guests else budget.quote
     return ""
+
+
+def list_unchecked(question: RoomQuestion, options: Sequence[Option]) -> list[PendingCheck]:
+    """Return what keeps a result provisional if these options have a cost that a budget cannot count."""
+    limits = filter(None, [question.budget, *(budget.limit for budget in question.project_context.budgets)])
+    costs = [cost for option in options for cost in option.facts.costs if cost.price.amount]
+    is_checked = all(_is_comparable(cost, limit) for limit in limits for cost in costs)
+    return [] if is_checked else [PendingCheck(kind="currency")]
 
 
 def list_payers(facts: Facts, limit: Price) -> list[str]:

@@ -52,7 +52,7 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} {self.counts}"
 
 
-PendingReason = Literal["limit", "absent", "unused", "unread"]
+PendingReason = Literal["limit", "absent", "unused", "unread", "currency"]
 
 
 class PendingCheck(Value):
@@ -60,6 +60,7 @@ class PendingCheck(Value):
 
     `limit`: the winner may break a hard limit of `person`. `absent`: their twin, or its LLM, did not answer.
     `unread`: they have yet to confirm their limits. `unused`: a part of the question was not understood.
+    `currency`: a cost is in another currency than a budget.
     """
 
     kind: PendingReason

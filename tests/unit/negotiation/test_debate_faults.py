@@ -204,6 +204,19 @@ async def test_the_mediator_cannot_exceed_the_budget_of_the_project():
     assert "caviar" not in await read_everything(room, "ana")
 
 
+@pytest.mark.parametrize("wait_for_people", [True, False])
+async def test_a_cost_in_another_currency_than_the_budget_makes_a_proposal_provisional(wait_for_people: bool):
+    dinner = Expense(label="Dinner", price=Price(amount=90, currency="USD", per="person"))
+    budget = CitedBudget(source="b1", quote="20 euros each.", limit=Price(amount=20, currency="EUR", per="person"))
+    project = AsyncMock(**{"load_budgets.return_value": (budget,), "load_briefing.return_value": ProjectBriefing()})
+    mediator = ScriptedMediator([make_proposal("We have caviar.", facts=Facts(costs=(dinner,)))])
+    room = DebateHarness(mediator, Debater("ana"), Debater("ben"), wait_for_people=wait_for_people)
+    await run_with(room, project=project)
+
+    assert (await room.show()).result.provisional
+    assert "another currency" in await read_everything(room, "ana")
+
+
 # What the mediator reads
 
 

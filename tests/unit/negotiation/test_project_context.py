@@ -10,7 +10,7 @@ from negotiation.room_state.reader import Reader
 from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext
-from parley.options import Expense, Facts, Option, make_option
+from parley.options import Expense, Facts, Option, Task, make_option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.config import RoomConfig
 from parley.rooms.requests import ListRequest, OptionRequest
@@ -66,7 +66,7 @@ def get_result(result: Result) -> str:
         (budget(2000), "Cornwall", True),
         (budget(2600), "Disneyland", False),
         (budget(1000), "none_acceptable", True),
-        (budget(2000, currency="EUR"), "Disneyland", False),
+        (budget(2000, currency="EUR"), "Disneyland?", False),
     ],
 )
 async def test_a_budget_binds_and_only_members_read_it(entry: CitedBudget, result: str, is_broken: bool) -> None:
@@ -140,6 +140,35 @@ async def test_the_best_few_keep_to_a_budget_together() -> None:
     listed = ListRequest(name="trips", options=options, picks=2)
     result = await run(Project(budget(100)), RoomHarness(make_config(PEOPLE, {"lists": [listed], "mode": "poll"})))
     assert [option.label for option in result.adopted] == ["Disneyland", "Kent"]
+
+
+@pytest.mark.parametrize(("boat", "adopted"), [(40, ["Disneyland", "Boat"]), (41, ["Disneyland"])])
+async def test_the_winners_of_all_lists_keep_to_a_budget_together(boat: int, adopted: list[str]) -> None:
+    trip = make_list("trip", OptionRequest(text="Disneyland", facts=Facts(costs=[cost(60)])))
+    outing = make_list("outing", OptionRequest(text="Boat", facts=Facts(costs=[cost(boat)])))
+    harness = RoomHarness(make_config(PEOPLE, {"lists": [trip, outing], "mode": "poll"}))
+    twins = [ScriptedTwin(person, {**LIKES, "Boat": 5}) for person in PEOPLE]
+    result = await harness.room(*twins, project=Project(budget(100))).run()
+
+    assert [option.label for option in result.adopted] == adopted
+    assert ("At most 100" in read_record(await harness.events())) == ("Boat" not in adopted)
+
+
+async def test_tasks_are_not_shared_out_beyond_a_budget() -> None:
+    paint = OptionRequest(text="Paint", facts=Facts(tasks=[Task(label="Paint", hours=1)], costs=[cost(101)]))
+    listed = ListRequest(name="tasks", kind="tasks", options=[paint])
+    harness = RoomHarness(make_config(PEOPLE, {"lists": [listed], "mode": "poll"}))
+    assert get_result(await run(Project(budget(100)), harness)) == "none_acceptable"
+    assert "budget" in read_record(await harness.events())
+
+
+@pytest.mark.parametrize(("euros", "outcome"), [(900, "Disneyland?"), (0, "Disneyland")])
+async def test_a_cost_in_another_currency_makes_a_result_provisional(euros: int, outcome: str) -> None:
+    option = OptionRequest(text="Disneyland", facts=Facts(costs=[cost(euros, "EUR")]))
+    listed = make_list("trip", option, OptionRequest(text="Cornwall"))
+    harness = RoomHarness(make_config(PEOPLE, {"lists": [listed], "mode": "poll"}))
+    assert get_result(await run(Project(budget(100)), harness)) == outcome
+    assert ("another currency" in read_record(await harness.events())) == bool(euros)
 
 
 @pytest.mark.parametrize(("amounts", "is_broken"), [((30, 30), False), ((30, 31), True)])
