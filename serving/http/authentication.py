@@ -25,6 +25,7 @@ _BEARER = "bearer"
 _IDLE_DAYS = 180
 _CSRF_HEADER = "X-Requested-With"
 _JWT_PREFIX = "eyJ"
+_PROXY_HEADERS = ("forwarded", "x-forwarded-", "x-real-ip", "via")
 
 _PUBLIC_ROUTES = (
     "GET /-/healthz",  # Ray Serve's own route, which Kubernetes probes.
@@ -105,7 +106,7 @@ class AuthenticationMiddleware:
         """Identify the caller by their token, else by their cookie, else as the local owner.
 
         Raises RequestError if the credentials are invalid, or missing on a server with sign-in (401), or if a server
-        without sign-in is called from another machine (403).
+        without sign-in is called from another machine or through a proxy (403).
         """
         token = read_bearer_token(connection)
         required = self._settings.auth.issuer is not None
@@ -118,7 +119,8 @@ class AuthenticationMiddleware:
 
         if required:
             raise build_auth_error("Sign in first.", what_to_do="")
-        if not (self._settings.serve.published_locally or _is_local(connection)):
+        is_proxied = any(name.startswith(_PROXY_HEADERS) for name in connection.headers)
+        if is_proxied or not (self._settings.serve.published_locally or _is_local(connection)):
             raise RequestError(
                 "Without sign-in, only local requests are accepted.",
                 403,
@@ -152,8 +154,8 @@ def _is_local(connection: HTTPConnection) -> bool:
     """
     try:
         return connection.client is None or ip_address(connection.client.host.removeprefix("::ffff:")).is_loopback
-    except ValueError:
-        return "x-forwarded-for" not in connection.headers
+    except ValueError:  # A name in place of an address.
+        return True
 
 
 def build_session_middleware(settings: Settings) -> list[Middleware]:

@@ -270,6 +270,14 @@ async def test_behind_a_remote_tls_proxy_agents_are_sent_to_the_address_that_the
     assert f'resource_metadata="{address}/.well-known/' in answer.headers["www-authenticate"]
 
 
+@pytest.mark.parametrize("published_locally", [False, True])
+@pytest.mark.parametrize("header", ["X-Forwarded-For", "X-Forwarded-Host", "Forwarded", "X-Real-IP", "Via"])
+async def test_without_sign_in_a_proxy_on_this_machine_is_refused(header: str, published_locally: bool) -> None:
+    async with make_client(serve={"published_locally": published_locally}) as client:
+        assert (await client.get("/nowhere")).status_code == 404
+        assert (await client.get("/nowhere", headers={header: "127.0.0.1"})).status_code == 403
+
+
 async def test_every_non_public_route_requires_a_token(anonymous: httpx.AsyncClient) -> None:
     document = (await anonymous.get("/openapi.json")).json()
     for operation in list_operations(document):
