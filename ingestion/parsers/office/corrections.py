@@ -7,6 +7,7 @@ text that a style can hide is struck out here, and left out with the rest.
 import posixpath
 import re
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from datetime import date
 from io import BytesIO
@@ -42,6 +43,7 @@ _NAMESPACES = {
 }
 _STRICT_NAMESPACE = re.compile(rb"http://purl\.oclc\.org/ooxml/(\w+)/")
 _SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_MAX_COLUMNS = 16_384  # LibreOffice's limit. A file can claim any number.
 
 _ON = "not(@w:val='0' or @w:val='false' or @w:val='off' or @val='0' or @val='false')"
 _HIDDEN = "@hidden='1' or @hidden='true'"
@@ -111,6 +113,7 @@ def correct_package(data: bytes, skipped: Counter[str]) -> tuple[bytes, list[str
     _restore_characters(package)
     _restore_paragraphs(package)
     _correct_sheets(package, skipped)
+    _empty_hidden_columns(package, skipped)
     _write_dates(package)
     for reason, path in _LEFT_OUT.items():
         for element in _select(package, path):
@@ -246,6 +249,32 @@ def _correct_sheets(package: Element, skipped: Counter[str]) -> None:
         skipped[STRUCK] += 1
         content.text = None
         del content[:]
+
+
+def _empty_hidden_columns(package: Element, skipped: Counter[str]) -> None:
+    """Empty the cells of an ODS file that lie wholly in hidden columns. anydoc skips those only in an Excel file."""
+    is_hidden = "@table:visibility='collapse'"
+    for sheet in _select(package, f"//office:spreadsheet/table:table[.//table:table-column[{is_hidden}]]"):
+        hidden: set[int] = set()
+        for column, numbers in _number_columns(_select(sheet, ".//table:table-column")):
+            if _select(column, is_hidden):
+                hidden.update(numbers)
+                skipped["Hidden columns"] += 1
+        for row in _select(sheet, ".//table:table-row"):
+            for cell, numbers in _number_columns(row):
+                if hidden.issuperset(numbers):
+                    del cell[:]
+                    etree.strip_attributes(cell, _qualify("office:*"))  # They hold its value.
+
+
+def _number_columns(elements: Iterable[Element]) -> Iterator[tuple[Element, range]]:
+    """Yield each of an ODS sheet's columns, or of a row's cells, with the numbers of the columns that it fills."""
+    start = 0
+    for element in elements:
+        end = start + int(element.get(_qualify("table:number-columns-repeated"), 1))
+        merged = int(element.get(_qualify("table:number-columns-spanned"), 1)) - 1  # These follow as covered cells.
+        yield element, range(start, min(end + merged, _MAX_COLUMNS))
+        start = end
 
 
 def _write_dates(package: Element) -> None:

@@ -196,3 +196,25 @@ def test_workbook_that_counts_from_1904() -> None:
 def test_opendocument_date_is_rewritten_only_if_it_is_all_digits(shown: str, text: str) -> None:
     _, (_, row) = convert("sheet.ods", {r'(date-value="2027-03-04"[^>]*><text:p>)[^<]*': rf"\g<1>{shown}"})["sheets"][1]
     assert row[1] == text
+
+
+def test_the_hidden_columns_of_an_ods_file_are_counted_across_repeated_and_merged_cells() -> None:
+    def cell(text: str, attribute: str = "") -> str:
+        return f"<table:table-cell {attribute}><text:p>{text}</text:p></table:table-cell>"
+
+    twice = 'table:number-columns-repeated="2"'
+    rows = [
+        cell("Name") + cell("Room") + cell("Wage") + cell("Note") + cell("Diet"),
+        cell("same", twice)
+        + cell("900", 'office:value-type="float" office:value="900"')
+        + cell("rude")
+        + cell("vegan"),
+        cell("Ben") + cell("single") + cell("800") + cell("halal", 'table:number-columns-spanned="2"'),
+    ]
+    columns = f'<table:table-column {twice}/><table:table-column {twice} table:visibility="collapse"/>'
+    sheet = columns + "".join(f"<table:table-row>{cells}</table:table-row>" for cells in rows)
+    edits = {"(<office:spreadsheet[^>]*>).*(</office:spreadsheet>)": rf"\1<table:table>{sheet}</table:table>\2"}
+
+    words = set(split_words(str(convert("sheet.ods", edits))))
+    assert words >= {"diet", "same", "vegan", "halal"}
+    assert not words & {"wage", "900", "800", "rude"}

@@ -34,19 +34,16 @@ Name: Cleo Park, Mon: late, Tue: free, Wed: from 1², Allergy: none
 Item: Boat, Start day: 2027-03-04, Start time: 9:30, Price: 37.50 EUR, State: ☒ paid
 # Text boxes
 Bring towels."""
-# anydoc cannot tell which boxes LibreOffice has ticked in an Excel file, and reads the hidden columns of its own.
+# anydoc cannot tell which boxes LibreOffice has ticked in an Excel file.
 EXCEL = SHEET.replace("# Costs", "# Costs - State").replace(", State: ☒ paid", "")
-CALC = SHEET.replace(", Allergy", ", Old: golf, Allergy")
-HIDDEN = {"Hidden rows", "Hidden sheets"}
+HIDDEN = {"Hidden rows", "Hidden columns", "Hidden sheets"}
 SLIDES = "I am allergic to peanuts.\nTaxi 50¹"
 EDITS = {"Tracked deletions", "Comments"}
 EXPECTED = {
     "note.rtf": (NOTE, set()),
     **dict.fromkeys(["form.docx", "form.docm", "form.dotx", "form.odt"], (FORM, EDITS)),
-    **dict.fromkeys(
-        ["sheet.xlsx", "sheet.xlsm"], (EXCEL, {*HIDDEN, "Hidden columns", "Embedded documents and form controls"})
-    ),
-    "sheet.ods": (CALC, HIDDEN),
+    **dict.fromkeys(["sheet.xlsx", "sheet.xlsm"], (EXCEL, {*HIDDEN, "Embedded documents and form controls"})),
+    "sheet.ods": (SHEET, HIDDEN),
     **dict.fromkeys(["slides.pptx", "slides.pptm", "slides.ppsx"], (SLIDES, {"Hidden slides"})),
 }
 
