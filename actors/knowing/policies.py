@@ -42,6 +42,8 @@ class Policies:
         and until the question, its options or a planner's text change.
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
+        imports = await self._dependencies.check_imports(self._uid)
+        await self._memory.catch_up()  # An import that has just ended may have made an entry secret.
         occasions = None
         if question and self._may_need_occasions(question, draft, for_conflicts=for_conflicts):
             shown = replace(question, context=(), description="") if is_guest else question
@@ -50,7 +52,8 @@ class Policies:
             occasions = await self._dependencies.jobs.judge_occasions(self._memory.fold.profile, shown, judged)
         if question and draft:
             question = frame_question(question, draft)
-        return self.build(project, question, occasions, is_guest=is_guest)
+        policy = self.build(project, question, occasions, is_guest=is_guest)
+        return replace(policy, unfinished=imports.histories)
 
     def _may_need_occasions(self, question: RoomQuestion, draft: DraftToJudge | None, *, for_conflicts: bool) -> bool:
         """Return whether code could have to know which occasions apply. The LLM that judges reads them itself.

@@ -42,11 +42,14 @@ def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
     is_awaited = "waiting" in small or ("held" in small and not is_long)
 
     unread = []
+    histories = set()
     for upload in uploads:
+        source = identify_source(upload.transaction_id, upload.connection)
+        if upload.is_large and upload.state in ("waiting", "held"):
+            histories.add(source)
         if upload.state != "held":
-            source = identify_source(upload.transaction_id, upload.connection)
             cause = "failed" if upload.state == "failed" else "unread"
             if upload.state == "waiting" and not (upload.is_large or upload.is_over_allowance):
                 cause = "awaited"
             unread.append(UnreadSource(id=source, file=upload.file, since=upload.since_version, cause=cause))
-    return ReadingStatus(unread=tuple(unread), is_awaited=is_awaited, is_long=is_long)
+    return ReadingStatus(unread=tuple(unread), is_awaited=is_awaited, is_long=is_long, histories=frozenset(histories))

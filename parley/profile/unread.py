@@ -30,11 +30,13 @@ class ReadingStatus(Value):
         unread: The sources with text that it has not read, oldest first.
         is_awaited: It is reading a message or a few files, for which rooms wait.
         is_long: It is reading a long history, for which they do not.
+        histories: The IDs of the long histories that it has yet to read or consolidate, also on another day.
     """
 
     unread: tuple[UnreadSource, ...] = ()
     is_awaited: bool = False
     is_long: bool = False
+    histories: frozenset[str] = frozenset()
 
     @property
     def is_running(self) -> bool:

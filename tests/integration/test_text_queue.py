@@ -32,6 +32,7 @@ from parley.events.twin import EntriesConsolidated, Forgotten, PreferenceStated,
 from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent, select_events
 from parley.ports import ChatMessage, NewMemory
+from parley.profile.base import Audience
 from parley.profile.extraction import Extraction
 from parley.testing import ScriptedLlm
 from serving.composition import Adapters
@@ -61,6 +62,7 @@ class FlakyModel(ScriptedExtraction):
     error: Exception | None = None
     trigger = ""
     consolidation: Exception | str = "{}"
+    audience: Audience | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
         if schema and schema.__name__ == "Consolidation":
@@ -74,6 +76,10 @@ class FlakyModel(ScriptedExtraction):
         if self.error and re.search(f"<text [^<]*{self.trigger}", prompt):
             raise self.error
         tastes = [claim("like", SUSHI, "raw fish"), claim("like", JAZZ, "bebop")]
+        if self.audience:
+            tastes = [
+                {**taste, "audience": self.audience, "wording": f"I enjoy {taste['object']}."} for taste in tastes
+            ]
         return json.dumps(answer_extraction(prompt, [*tastes, claim("allergy", "allergic to peanuts", "peanut")]))
 
 
@@ -419,6 +425,32 @@ async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, mo
     assert await ana.list_subjects() == ["bebop"]
     assert not await ana.twin.memory.count_held_entries()
     assert await ana.queue.has_waiting()
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+async def test_the_group_hears_nothing_of_a_large_import_until_it_has_ended(
+    ana: Writer, monkeypatch: pytest.MonkeyPatch, is_shared: bool
+) -> None:
+    async def list_heard(audience: Audience) -> list[str]:
+        return [entry.quote for entry in (await ana.twin.policies.load(ana.project)).list_entries(audience)]
+
+    monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 500)
+    monkeypatch.setattr("memory.journal.reading.LARGE_IMPORT_CHARS", 500)
+    monkeypatch.setattr("ingestion.reading.queue.PARALLEL_BATCHES", 1)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 200)
+    ana.model.audience = "group"
+    await ana.activate(ana.model, releases_all=True)
+    history = build_file("export", ana.uid, *FILLER, SUSHI)
+    await ana.import_file(await receive(ana.harness, ana.uid, history, ana.project if is_shared else None))
+    await ana.upload("note", JAZZ)
+    for _ in range(3):
+        await ana.step()
+    await ana.twin.memory.consolidate()
+
+    assert await ana.queue.has_waiting()
+    assert (await list_heard("group"), await list_heard("mediator")) == ([JAZZ], [] if is_shared else [SUSHI])
+    await ana.drain()
+    assert {*await list_heard("group")} == {JAZZ, SUSHI}
 
 
 async def test_an_edited_note_keeps_its_entries_without_the_earlier_upload(ana: Writer) -> None:

@@ -71,6 +71,8 @@ class DisclosurePolicy:
             credential, such as a password.
         position: The position of the twin's last event when the policy was built.
         booking_version: The version of the person's booked time when the policy was built.
+        unfinished: The IDs of the large imports that are still being read. Their newest text is read first, and may
+            give away an older secret, so the group hears nothing from them yet.
     """
 
     project: str
@@ -79,6 +81,7 @@ class DisclosurePolicy:
     whole: Profile
     position: int
     booking_version: int
+    unfinished: frozenset[str] = frozenset()
 
     _fold: ProfileFold
     _question: RoomQuestion | None
@@ -199,7 +202,8 @@ class DisclosurePolicy:
         """Return who may hear a profile entry in this project or room: "group", "mediator" or only "self".
 
         "self" means nobody but the person. The result is never wider than the entry's own `audience`, and depends on
-        where the entry comes from. The first case that fits decides, and a `withdrawn` entry skips the first two:
+        where the entry comes from. The first case that fits decides. An entry that is `withdrawn`, or that only
+        `unfinished` imports hold, skips the first two:
 
         - A file or chat that the person lets the twin speak from in this project: the entry's own audience.
         - A post or file shared with this project, unless the room admits guests: the entry's own audience.
@@ -209,11 +213,12 @@ class DisclosurePolicy:
           is not said aloud. A personal fact, relationship, piece of knowledge or offer that was meant for the group
           gets "self" instead, because it cannot be reworded without its details.
         """
-        if self.is_released(entry):
+        is_early = bool(self.unfinished) and self._fold.state.sources.list_holders(entry) <= self.unfinished
+        if self.is_released(entry) and not is_early:
             return entry.audience
         if self._is_given_to_project(entry):
             is_at_home = self.project in self._list_projects(entry)
-            if is_at_home and not (self._admits_guests or entry.id in self.withdrawn):
+            if is_at_home and not (self._admits_guests or is_early or entry.id in self.withdrawn):
                 return entry.audience
             if not (is_at_home if entry.source_file == COMMENT else entry.value.is_hard):
                 return "self"
