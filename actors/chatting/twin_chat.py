@@ -500,8 +500,8 @@ def _report_unread(exchange: _Exchange) -> None:
     """Warn about a chat message that was not fully understood, and so may state a limit that the profile now lacks.
 
     If part of the message became a profile entry, the answer says that the rest did not. `exchange.events` also gets an
-    event that makes Parley ask the person to confirm their limits, unless an earlier message has already led to that
-    request.
+    event that makes Parley ask the person to confirm their limits, unless that request is still open because of an
+    earlier message.
     """
     if exchange.recorded.entries:
         exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))

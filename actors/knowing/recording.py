@@ -105,7 +105,8 @@ class Recorder:
             extraction = await self._extract(first, sources, author, known, states_nothing=states_nothing)
 
         events: list[NewEvent] = []
-        if extraction.unread and not isinstance(first.event, MessageSent):  # The chat may yet handle it as a request.
+        is_chat = isinstance(first.event, MessageSent)  # The chat may yet handle it as a request.
+        if extraction.unread and not (is_chat or self._fold.state.unread.covers_messages):
             events.append(build_unread_event(first))
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0, unread=extraction.unread.get(number, ()))

@@ -265,7 +265,7 @@ class Confided(Event):
 class MessageUnread(Event):
     """Without an LLM, some of a chat message, a post or the reason for a choice was not understood.
 
-    It stands for all later ones too, so it cites none.
+    It stands for all later ones too, until the limits are confirmed, so it cites none.
     """
 
     kind: Literal["message_unread"] = "message_unread"

@@ -1,7 +1,7 @@
 """The one rule for unread text: it leaves a person's limits in doubt until they confirm them, or until it is read.
 
 The journal tells what was not understood. The text queue tells what waits, was skipped or has failed.
-Only the fact is stored, once for a file and once for all messages, so a long history costs no more than a note.
+Only the fact is stored, once for a file and once for all messages between two confirmations.
 """
 
 from collections.abc import Iterable, Mapping
@@ -19,7 +19,8 @@ class UnreadState(BaseModel):
     """The part of a fold that knows of unread text. Dictionaries are keyed by journal ID.
 
     Attributes:
-        unclear: The source of each file that was not wholly understood, and of the first such message.
+        unclear: The source of each file that was not wholly understood, and of the first such message after each
+            confirmation.
         confirmed: By source ID, the journal version at which the person last confirmed their limits for it.
     """
 
@@ -28,8 +29,8 @@ class UnreadState(BaseModel):
 
     @property
     def covers_messages(self) -> bool:
-        """Whether the person has been asked because of a message, so that a further one changes nothing."""
-        return TOLD in self.confirmed or any(source.id == TOLD for source in self.unclear.values())
+        """Whether the person is being asked because of a message, so that a further one changes nothing."""
+        return any(source.id == TOLD for source in self.list_unconfirmed())
 
     def apply(self, event_id: str, stored: StoredEvent) -> None:
         """Change the state by one event of the journal."""
@@ -43,11 +44,15 @@ class UnreadState(BaseModel):
                 self.confirmed |= dict.fromkeys(event.sources, stored.version)
 
     def list_unconfirmed(self) -> list[UnreadSource]:
-        """List the `unclear` sources that are not confirmed, oldest first. That also covers what they bring later."""
+        """List the `unclear` sources that are not confirmed, oldest first.
+
+        A confirmation also covers the later files of its sources, but no later message.
+        """
         first: dict[str, UnreadSource] = {}
         for source in self.unclear.values():
-            first.setdefault(source.id, source)
-        return [source for source in first.values() if source.id not in self.confirmed]
+            if source.id not in self.confirmed or (source.id == TOLD and source.since > self.confirmed[TOLD]):
+                first.setdefault(source.id, source)
+        return list(first.values())
 
     def select_queued(self, imports: Iterable[UnreadSource], messages: Mapping[int, UnreadCause]) -> list[UnreadSource]:
         """Return the sources of the unread `imports` and waiting `messages` that no confirmation covers.
@@ -60,6 +65,8 @@ class UnreadState(BaseModel):
 
 
 def build_unread_event(message: StoredEvent) -> NewEvent[MessageUnread]:
-    """Build the event for a message that was not understood. Its key is fixed, so only the first is stored."""
+    """Build the event for a message that was not understood. None is needed while the state `covers_messages`."""
     event = MessageUnread()
-    return NewEvent(stream=message.stream, key=event.kind, occurred_at=message.occurred_at, event=event)
+    return NewEvent(
+        stream=message.stream, key=f"{event.kind}:{message.id}", occurred_at=message.occurred_at, event=event
+    )

@@ -81,17 +81,33 @@ def test_the_question_waits_while_other_text_is_being_read() -> None:
     assert not ask_about_unread(profile, [unread, awaited])
 
 
-async def test_only_a_new_source_asks_again(group: Group) -> None:
+async def test_of_files_only_a_new_source_asks_again(group: Group) -> None:
     await import_unread(group, "notes.md")
     await import_unread(group, "monday.html", "website/blog")
     await send(group.world, SENTENCE)
     await confirm(group)
 
     await import_unread(group, "tuesday.html", "website/blog")
-    await send(group.world, "It rained all day.")
     assert await list_kinds(group) == []
 
     await import_unread(group, "chat.txt")
+    assert await list_kinds(group) == ["limits"]
+
+
+async def test_a_confirmation_does_not_cover_a_later_message_or_post(group: Group) -> None:
+    await send(group.world, "It rained all day.")
+    await confirm(group)
+    assert await list_kinds(group) == []
+
+    await send(group.world, SENTENCE)
+    [asked] = await group.twins["ana"].editor.list_questions()
+    await send(group.world, "It snowed all night.")
+    assert await group.twins["ana"].editor.list_questions() == [asked]
+    await confirm(group)
+    assert await list_kinds(group) == []
+
+    post = await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
+    await (await group.world.twin("ana")).memory.read_messages([post])
     assert await list_kinds(group) == ["limits"]
 
 
