@@ -26,8 +26,7 @@ from serving.bot.text import Block, Markdown, Titled
 
 _PAUSE = timedelta(minutes=5)
 _UNSPOKEN = (
-    "That went to your twin, which tells the group none of it. "
-    "So does what you write next, until you have finished or pause for five minutes."
+    "That went to your twin, which tells the group none of it. So does what you write next, until you have finished."
 )
 _WHILE_ASKED = "That went to your twin, which tells the group none of it, since you have yet to answer on {}."
 _NO_ROOM = "I cannot tell which question you mean. Tap Object under its proposal, or reply to it in the group."

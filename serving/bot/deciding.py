@@ -51,7 +51,10 @@ _HOW_TO_STATE = (
     "Otherwise the group still sees any guess, until you withdraw it."
 )
 _HOW_TO_REMARK = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
-_HOW_TO_ADD = "What you write next is added for the mediator alone, until you have finished or pause for five minutes."
+_HOW_TO_ADD = (
+    "What you write next is added for the mediator alone, until you have finished. "
+    "After a pause of five minutes, it goes to your twin in confidence."
+)
 
 
 async def decide(member: BotMember, update: Incoming) -> str:

@@ -269,7 +269,8 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
             return await _send_or_confide(member, update, name, *arguments)
 
     # A reply to their own message, to one in another chat, or to one that has gone, may be about something private.
-    is_unclear = update.command or (update.reply_to and not answered)
+    # So may what follows a pause, unless they had finished.
+    is_unclear = update.command or (update.reply_to and not answered) or member.account.awaited
     if is_unclear or await member.screen.list_replies("objection") or await conversation.list_private_questions(member):
         return await conversation.confide(member, update)
     return await conversation.tell_twin(member, update)

@@ -108,7 +108,11 @@ def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat
     assert "I hate karaoke with this lot." in read
     assert "this lot" not in chat.said + chat.ana.dump(chat.group)
     assert chat.list_told() == ["I love figs."]
-    assert "figs" in chat.list_sayable()
+    assert "figs" not in chat.list_sayable()
+
+    chat.ben.tap(chat.see(UNSPOKEN, "I have finished"), "I have finished")
+    chat.write("I love plums.", 15)
+    assert "plums" in chat.list_sayable()
 
 
 def test_a_correction_that_is_kept_back_has_a_button_that_lets_the_group_hear_it(chat: Chat) -> None:
@@ -244,6 +248,7 @@ def test_a_confidence_explains_only_a_later_answer_to_the_twin_which_is_kept_bac
     chat.llm.play(Scenario(replies={"tinnitus": "Which music, then? [statement]"}))
     chat.write("/tell I have tinnitus.")
     chat.wait_until_idle()
+    tap_done(chat, UNSPOKEN)
     chat.write("I love jazz.", 10)
     chat.wait_until_idle()
     chat.write("I love figs.", 11)
