@@ -362,7 +362,10 @@ class PostgresJournal:
         return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 
     async def list_planner_openers(self) -> list[tuple[Any, ...]]:
-        """Return each open room of a planner: its address, its opener's hash and UID, and its project's planners."""
+        """Return each open room of a planner: its address, its opener's hash and UID, and its project's planners.
+
+        The last field says whether a connected agent opened it that has since been revoked.
+        """
         return await self._postgres.fetch_all("open_rooms_by_planners")
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:

@@ -85,9 +85,10 @@ ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true'
 ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
--- Each with its opener, and the planners that its project admits.
+-- Each with its opener, the planners that its project admits, and whether an agent opened it that has been revoked.
 -- name: open_rooms_by_planners
-SELECT r.stream, r.opener, r.asked::jsonb ->> 'opened_by', ARRAY(SELECT planner FROM project_planner WHERE project = r.project)
+SELECT r.stream, r.opener, r.asked::jsonb ->> 'opened_by', ARRAY(SELECT planner FROM project_planner WHERE project = r.project),
+       e.payload #> '{config,agent_id}' IS NOT NULL AND NOT EXISTS (SELECT FROM agent WHERE id = e.payload #>> '{config,agent_id}')
 FROM room r JOIN event e ON (e.stream, e.version) = (r.stream, 1)
 WHERE r.status = 'open' AND e.payload #> '{config,by_planner}' = 'true';
 

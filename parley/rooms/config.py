@@ -35,6 +35,7 @@ _NOT_HASHED = (
     "read_by",
     "opener",
     "agent",
+    "agent_id",
     "from_message",
     "unused",
     "open_to_members",
@@ -137,6 +138,7 @@ class RoomConfig(RoomTerms):
         unused: Parts of the question that code does not apply. A mediator observes them, and a poll is provisional.
         opener: A hash of the program that opened the room, if no person did.
         agent: The name of the program that opened it, if it has one.
+        agent_id: The ID of the connected agent that opened it, if any. Never published.
         from_message: The ID of the project's message that became its question, if any.
         redacted_from: The original hash, if an erasure has changed the configuration.
         removed: Who was removed by somebody else. Their vetoes still count.
@@ -166,6 +168,7 @@ class RoomConfig(RoomTerms):
     unused: tuple[str, ...] = ()
     opener: str | None = None
     agent: str = Field(default="", exclude_if=lambda name: not name)
+    agent_id: str = Field(default="", exclude_if=lambda id: not id)
     from_message: str | None = None
     redacted_from: str | None = None
     removed: tuple[PersonId, ...] = ()

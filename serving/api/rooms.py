@@ -417,7 +417,7 @@ async def create_room(
         if await has_spent_checks(config, services, access):
             config = replace(config, is_sealed=True, wait_for_people=True, confirm=False)
         await access.spend("new rooms")
-        config = replace(config, agent=access.name_agent(config.question.project))
+        config = replace(config, agent=access.name_agent(config.question.project), agent_id=access.caller.agent)
         if access.caller.person:
             config = replace(config, question=replace(config.question, opened_by=access.caller.person))
         else:

@@ -13,7 +13,7 @@ from serving.composition import Adapters
 
 async def withdraw_revoked_rooms(adapters: Adapters) -> None:
     """Cancel each open room that a planner opened who is not admitted any more. Raises SyncError or RequestError."""
-    for stream, opener, person, admitted in await adapters.journal.list_planner_openers():
+    for stream, opener, person, admitted, is_revoked in await adapters.journal.list_planner_openers():
         programs = [identify_caller(Caller(planner)) for planner in admitted]  # A room has only a program's hash.
-        if opener not in programs and Caller("", person).planner_id not in admitted:
+        if is_revoked or (opener not in programs and Caller("", person).planner_id not in admitted):
             await Rooms(adapters.journal, adapters.clock).submit(parse_owner(stream), RoomCancelled())

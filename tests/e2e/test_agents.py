@@ -24,7 +24,7 @@ from memory.accounts.agents import MAX_AGENTS
 from parley.errors import RequestError
 from parley.settings import Settings
 from parley.testing.server import NO_ENTITIES, SINGLE_PROCESS, RunningServer, running_server
-from parley.testing.waiting import PATIENCE_S
+from parley.testing.waiting import PATIENCE_S, wait_for
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from serving.integrations import oauth_server
@@ -366,6 +366,17 @@ def test_the_owner_removes_one_agent_alone(club: Club) -> None:
     assert club.send(personal).is_success  # It is no agent of this project.
     webhooks = club.send(kept, f"GET /projects/{club.id}").json()["webhooks"]
     assert ([webhook["url"] for webhook in webhooks], club.list_planners()) == (["https://kept.example/"], [["Coder"]])
+
+
+def test_revoking_one_of_two_planners_withdraws_only_its_requests(club: Club) -> None:
+    tokens = [club.ana.make_token(club.id), club.connect(club.id)["access_token"]]
+    poll = {"project": club.id, "question": "Tea or coffee?", "wait_for_people": True}
+    rooms = [club.send(token, "POST /rooms", poll).raise_for_status().json()["room_id"] for token in tokens]
+    club.ana.revoke_oldest()
+
+    get_room = club.ana.browser.api.get_room
+    wait_for(lambda: get_room(rooms[0]).status == "cancelled", "the room is withdrawn")
+    assert get_room(rooms[1]).status == "open"
 
 
 def test_members_read_the_name_of_an_agent(club: Club) -> None:
