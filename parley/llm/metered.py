@@ -79,9 +79,9 @@ class UsageMeter:
     async def _record(self, costs: Sequence[Cost], call: UUID | None = None) -> None:
         """Report the total cost, and charge it in place of the call's reservation, even if the task is cancelled."""
         total = sum(costs, Cost())
-        report_cost(total)
         prices = [cost.dollars for cost in costs if isinstance(cost, PricedCost)]
         dollars = None if None in prices else sum(filter(None, prices))
+        report_cost(PricedCost(**dict(total), dollars=dollars))
         await asyncio.shield(self.ledger.record(total, dollars, call))
 
 

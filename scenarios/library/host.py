@@ -43,7 +43,7 @@ from parley.text.credentials import mask_secrets
 from scenarios.library.in_memory.journal import InMemoryJournal, InMemoryLeases, SharedStream
 from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin, build_learner
 from scenarios.library.problems import warn
-from scenarios.library.runtime import build_model, cache_responses
+from scenarios.library.runtime import CAP_REACHED, build_model, cache_responses
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
 _UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a verdict may be missing."
@@ -246,6 +246,8 @@ class InMemoryRoomHost:
         if result and result.llm_failure and after.version > before.version:
             if result.llm_failure == "unavailable":
                 raise LlmError(_UNAVAILABLE)
+            if result.llm_failure == "over_budget":
+                raise LlmError(CAP_REACHED)
             warn(_UNUSABLE)
         return after
 

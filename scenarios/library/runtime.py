@@ -2,19 +2,22 @@
 
 import asyncio
 import threading
+from collections import defaultdict
 from collections.abc import Coroutine, Generator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache, partial
 from typing import Any, cast
+from uuid import UUID
 
 from actors.knowing.scanning import Scanner
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import make_embedder
 from parley.cost import Cost
+from parley.errors import LlmOverBudget
 from parley.identity import new_transaction
 from parley.llm.cached import CachedModel
-from parley.llm.metered import UsageLedger
+from parley.llm.metered import MeteredModel, UsageLedger, UsageMeter
 from parley.llm.model import ProviderModel, name_current_model
 from parley.llm.prices import price_scan
 from parley.ports import ChatModel, Embedder
@@ -22,6 +25,9 @@ from parley.settings import Settings
 from parley.system.concurrency import bind_variable
 from parley.system.log import bind_scope
 
+CAP_REACHED = "This process has spent its monthly cap on the LLM. To spend more, set PARLEY_MODEL__DOLLARS_PER_MONTH."
+
+_DOLLARS_BY_MONTH = defaultdict[str, float](float)
 _RESPONSES = ContextVar[dict[str, str]]("responses")
 _LOADING = threading.Lock()  # `cache` alone lets each of several threads load its own model.
 
@@ -57,8 +63,8 @@ def _load_embedder(settings: Settings) -> Embedder:
 
 @cache
 def _load_provider(settings: Settings) -> ChatModel:
-    """Return the LLM's client. Twins with equal settings share it, and so its rate limits."""
-    return ProviderModel(settings)
+    """Return the LLM's client. Twins with equal settings share it, and so its rate limits. All share the cap."""
+    return MeteredModel(ProviderModel(settings), UsageMeter(cast(UsageLedger, _MonthlyCap(settings))))
 
 
 def build_model(settings: Settings, own: ChatModel | None = None) -> ChatModel | None:
@@ -87,6 +93,26 @@ def cache_responses(room_id: str, responses: dict[str, str]) -> Generator[None]:
         yield
 
 
+class _MonthlyCap:
+    """What a `MeteredModel` needs of a `UsageLedger`. With no store, it counts only what this process has spent."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+
+    async def reserve(self, call: UUID, tokens: int) -> None:
+        """Raise `LlmOverBudget` if the month's cap is reached."""
+        cap = self._settings.model.dollars_per_month
+        if cap is not None and _DOLLARS_BY_MONTH[self._get_month()] >= cap:
+            raise LlmOverBudget(CAP_REACHED)
+
+    async def record(self, cost: Cost, dollars: float | None = None, call: UUID | None = None) -> None:
+        """Add a call's price, if that is known."""
+        _DOLLARS_BY_MONTH[self._get_month()] += dollars or 0
+
+    def _get_month(self) -> str:
+        return f"{self._settings.clock.now():%Y-%m}"
+
+
 class _RoomLedger:
     """What a `CachedModel` needs of a `UsageLedger`, on the responses of the current `cache_responses` block.
 
@@ -105,4 +131,4 @@ class _RoomLedger:
         _RESPONSES.get({})[request] = answer
 
     async def record(self, cost: Cost) -> None:
-        """Do nothing, because the library has no budget to charge."""
+        """Do nothing, because a cached response is free."""

@@ -42,7 +42,7 @@ from scenarios.library.in_memory.importing import GivenFile, ImportReport
 from scenarios.library.in_memory.index import InMemoryIndex
 from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.problems import explain_bad_input, list_options, warn
-from scenarios.library.runtime import build_model, build_scanner, load_embedder, run_blocking
+from scenarios.library.runtime import CAP_REACHED, build_model, build_scanner, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 
 if TYPE_CHECKING:
@@ -247,7 +247,9 @@ class Twin:
         answer = run_blocking(self.core.chat(message))
         if answer.kind == "unanswered":
             advice = "See `twin.unread`, and try other words."
-            if self.unread == unread:
+            if answer.cost.over_budget:
+                advice = CAP_REACHED
+            elif self.unread == unread:
                 advice = "Test it with: parley doctor"
             raise LlmError(f"The LLM gave no usable answer. {advice}")
 

@@ -9,7 +9,7 @@ import re
 import runpy
 import subprocess
 import sys
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, override
@@ -18,7 +18,7 @@ import nbformat
 import pytest
 from nbclient import NotebookClient
 
-from parley import Twin, decide
+from parley import Room, Twin, decide
 from parley.errors import LlmError
 from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
@@ -265,3 +265,27 @@ def test_three_twins_answer_the_planner_of_the_example(
 
 if __name__ == "__main__":
     nbformat.write(run_notebook(), NOTEBOOK)
+
+
+def test_the_library_stops_at_the_monthly_cap(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("parley.llm.provider.price_request", lambda *_: 0.5)
+    monkeypatch.setattr("scenarios.library.runtime._DOLLARS_BY_MONTH", defaultdict(float))
+    with ScriptedEndpoint() as llm:
+        twins = [Twin(name, "I love pizza.", settings=llm.settings) for name in ("Ana", "Ben")]
+        cost = decide("Pizza or sushi?", twins).cost
+        assert cost.dollars == cost.calls / 2
+
+        room = Room("Pizza or salad?", twins)
+        monkeypatch.setattr("parley.llm.provider.price_request", lambda *_: 50.0)
+        with pytest.raises(LlmError, match="cap"):  # Reading takes two calls.
+            Twin("Cem", "I love jazz. I love tea.", settings=llm.settings)
+        calls = len(llm.calls)
+        for work in (
+            lambda: decide("Tea or coffee?", twins),
+            lambda: room.object(twins[0], "Too greasy."),
+            lambda: twins[1].ask("What do I like?"),
+            lambda: twins[1].learn("I love figs."),
+        ):
+            with pytest.raises(LlmError, match="PARLEY_MODEL__DOLLARS_PER_MONTH"):
+                work()
+        assert len(llm.calls) == calls
