@@ -346,8 +346,8 @@ class Operations:
 
         With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only
         gives sealed verdicts. With `settle_for_me` it speaks, and also agrees for you to small things of which
-        it is sure. It never settles what costs money, gives you a task or a meeting, reaches outsiders or
-        cannot be undone. Without an LLM, or for a guest, it settles nothing.
+        it is sure. It never settles a listed cost, or your task or meeting. It asks about other risks, such as
+        what cannot be undone, but can miss them. Without an LLM, or for a guest, it settles nothing.
 
         It speaks from the files and connections that you release to the project: see GET
         /people/{uid}/releases. Letting it speak also releases what you told it, unless you took that back.

@@ -283,8 +283,8 @@ class Twin:
     def allow_settling(self, allowed: bool = True) -> None:
         """Let the twin agree for its person when it is sure that they would not mind, or stop that. It is off at first.
 
-        It never settles what costs money, gives them a task or a meeting, reaches outsiders or cannot be undone.
-        A `Decision` names those for whom it is `settled`. The choice is saved with the twin.
+        It never settles a listed cost, or their task or meeting. It asks about other risks, such as what cannot be
+        undone, but can miss them. A `Decision` names those for whom it is `settled`. The choice is saved with the twin.
 
         Raises:
             ValueError: The twin has no LLM.

@@ -56,7 +56,8 @@ _TERMS = (
 _MODES = {"speak_for_me": "Speak for me", "settle_for_me": "Speak, and settle small things", "only_vote": "Only vote"}
 _SETTLING = (
     "If you let it settle small things, it agrees for you when it is sure that you would not mind, and tells you once "
-    "a day. It never settles what costs money, gives you a task or a meeting, reaches outsiders or cannot be undone."
+    "a day. It never settles a listed cost, or your task or meeting. It asks about other risks, such as what cannot "
+    "be undone, but can miss them."
 )
 _TERMS_OF_SETTLING = f"{_SETTLING} You can choose again with /start."
 _TERMS_OFFLINE = (

@@ -21,7 +21,7 @@ const MODES = {
   ],
   settle_for_me: [
     "Speak, and settle small things",
-    "It also agrees for you when it is sure that you would not mind, and tells you once a day. It never settles what costs money, gives you a task or a meeting, reaches outsiders or cannot be undone.",
+    "It also agrees for you when it is sure that you would not mind, and tells you once a day. It never settles a listed cost, or your task or meeting. It asks about other risks, such as what cannot be undone, but can miss them.",
   ],
 };
 
