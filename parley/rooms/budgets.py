@@ -45,9 +45,9 @@ def find_broken_budget(question: RoomQuestion, option: Option, beside: Sequence[
 
 def list_unchecked(question: RoomQuestion, options: Sequence[Option]) -> list[PendingCheck]:
     """Return what keeps a result provisional if these options have a cost that a budget cannot count."""
-    limits = filter(None, [question.budget, *(budget.limit for budget in question.project_context.budgets)])
+    limits = [question.budget, *(budget.limit for budget in question.project_context.budgets)]
     costs = [cost for option in options for cost in option.facts.costs if cost.price.amount]
-    is_checked = all(_is_comparable(cost, limit) for limit in limits for cost in costs)
+    is_checked = all(_is_comparable(cost, limit) for limit in limits if limit for cost in costs)
     return [] if is_checked else [PendingCheck(kind="currency")]
 
 
