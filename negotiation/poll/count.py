@@ -12,6 +12,7 @@ from negotiation.room_state.limits import ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import derive_id
 from parley.options import Option, OptionList, join_options
+from parley.rooms.budgets import list_unchecked
 from parley.rooms.outcomes import Outcome, PendingCheck, Question
 from parley.rooms.results import Result, Tally
 
@@ -35,12 +36,14 @@ class Count:
         self._people = poll.question.participants
 
         accepted = poll.history.find_accepted(poll.round)
-        self._counts = [ListCount(poll, listed, now) for listed in poll.question.lists]
+        self._counts: list[ListCount] = []
         self._decisions: list[ListDecision] = []
-        for listed, count in zip(poll.question.lists, self._counts, strict=True):
-            decision = count.decide()
+        for listed in poll.question.lists:
+            earlier = [option for decision in self._decisions for option in decision.adopted]
+            self._counts.append(ListCount(poll, listed, now, earlier=earlier))
+            decision = self._counts[-1].decide()
             if accepted and decision.result.outcome == "all_vetoed":
-                decision = ListCount(poll, listed, now, accepted).decide()
+                decision = ListCount(poll, listed, now, accepted, earlier).decide()
             self._decisions.append(decision)
         if poll.question.project_context.ends:
             self._decisions = _change_all_or_nothing(self._decisions)
@@ -198,6 +201,7 @@ class Count:
             yield from list_pending(twin_verdicts, verdicts)
         if poll.config.unused:
             yield PendingCheck(kind="unused")
+        yield from list_unchecked(poll.question, [adopted for _, _, adopted in self._picks])
 
     def _ask(self, person: str) -> Question | None:
         """Return a person's one question: about a limit in the way of the winner or their vote, or their ballot."""

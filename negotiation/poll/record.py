@@ -159,10 +159,11 @@ class _Writer:
     def _explain(self, listed: PollList) -> str:
         """Return one sentence on why a list's picks won, or on why its tasks could not be shared out."""
         tally = self._result.tally
+        note = "".join(counted.note for counted in tally.lists if counted.name == listed.name) if tally else ""
         if listed not in self._decided or listed.outcome == "tied":
-            return "".join(counted.note for counted in tally.lists if counted.name == listed.name) if tally else ""
+            return note
         if listed.kind == "tasks":
-            return "This split weighs what each person likes and is good at against their workload."
+            return f"This split weighs what each person likes and is good at against their workload. {note}".strip()
 
         picked = _list_picked(listed)
         accepted = self._history.find_accepted(self._view.poll.round)
@@ -279,8 +280,12 @@ class _Writer:
         for reason, heading in _SET_ASIDE.items():
             if labels := [_name_row(listed, row) for listed, row in rows if row.set_aside == reason]:
                 yield f"{heading}: {_join(labels)}."
-        for option in (row.option for _, row in rows if row.set_aside == "budget" and not self._view.reader.is_guest):
-            yield f"Budget: {quote_text(find_broken_budget(self._config.question, option))}"
+        for listed, row in rows:
+            if row.set_aside == "budget" and not self._view.reader.is_guest:
+                before = self._state.lists[: self._state.lists.index(listed)]
+                earlier = [picked.option for other in before for picked in _list_picked(other)]
+                if budget := find_broken_budget(self._config.question, row.option, earlier):
+                    yield f"Budget: {quote_text(budget)}"
 
         outvoted = []
         for listed, row in rows:

@@ -42,7 +42,7 @@ from scenarios.library.in_memory.importing import GivenFile, ImportReport
 from scenarios.library.in_memory.index import InMemoryIndex
 from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.problems import explain_bad_input, list_options, warn
-from scenarios.library.runtime import build_model, build_scanner, load_embedder, run_blocking
+from scenarios.library.runtime import CAP_REACHED, build_model, build_scanner, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 
 if TYPE_CHECKING:
@@ -247,7 +247,9 @@ class Twin:
         answer = run_blocking(self.core.chat(message))
         if answer.kind == "unanswered":
             advice = "See `twin.unread`, and try other words."
-            if self.unread == unread:
+            if answer.cost.over_budget:
+                advice = CAP_REACHED
+            elif self.unread == unread:
                 advice = "Test it with: parley doctor"
             raise LlmError(f"The LLM gave no usable answer. {advice}")
 
@@ -281,8 +283,8 @@ class Twin:
     def allow_settling(self, allowed: bool = True) -> None:
         """Let the twin agree for its person when it is sure that they would not mind, or stop that. It is off at first.
 
-        It never settles what costs money, gives them a task or a meeting, reaches outsiders or cannot be undone.
-        A `Decision` names those for whom it is `settled`. The choice is saved with the twin.
+        It never settles a listed cost, or their task or meeting. It asks about other risks, such as what cannot be
+        undone, but can miss them. A `Decision` names those for whom it is `settled`. The choice is saved with the twin.
 
         Raises:
             ValueError: The twin has no LLM.
