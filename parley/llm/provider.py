@@ -59,7 +59,7 @@ _FINISH_REASONS = {
     **dict.fromkeys(("length", "model_length", "max_tokens", "model_context_window_exceeded"), "length"),
 }
 
-# OpenAI's SDK announces this shutdown, which Pydantic AI 2.85 lacks. A test compares the two.
+# OpenAI's SDK announces this shutdown, which Pydantic AI 2.86 lacks. A test compares the two.
 _ENDING_IN_JANUARY = (
     *("gpt-4o", "gpt-4o-2024-08-06", "gpt-4o-2024-11-20", "gpt-4o-mini", "gpt-4o-mini-2024-07-18"),
     *("gpt-4.1", "gpt-4.1-2025-04-14", "gpt-4.1-mini", "gpt-4.1-mini-2025-04-14"),
