@@ -11,6 +11,9 @@ BASELINE = "0002_baseline.sql"
 FOLDED = ("0001_baseline.sql", "0002_options.sql")
 """The migrations that 0.6.0 recorded. Together they leave what the `BASELINE` creates."""
 
+OLDEST_RELEASE = "0.6.0 (commit 0c1ab866)"
+"""The release through which older data must pass. It has no tag and no wheel, so only its commit leads to it."""
+
 _MARKER = "format"
 
 
@@ -40,5 +43,5 @@ def describe_too_old(what: str) -> str:
     """Say that `what`, such as "The database", is older than this version can upgrade, and what to do."""
     return (
         f"{what} was written before Parley 0.6.0, and has not been changed. "
-        "Start it once with 0.6.0, which upgrades it or says what to do, and then with this version."
+        f"Start it once with {OLDEST_RELEASE}, which upgrades it or says what to do, and then with this version."
     )

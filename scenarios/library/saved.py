@@ -8,6 +8,7 @@ from typing import Self
 from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
 
 from memory.journal.text_queue import QueuedText
+from memory.stored_format import OLDEST_RELEASE
 from parley.identity import twin_address
 from parley.journal import StoredEvent
 from parley.people import Person
@@ -84,7 +85,9 @@ def read_twin(path: Path) -> SavedTwin:
     if header.parley_twin > FORMAT:
         raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
     if header.parley_twin < _OLDEST_FORMAT:
-        raise ValueError(f"{path} was saved before Parley 0.6.0. Load and save it with 0.6.0, or make the twin again.")
+        raise ValueError(
+            f"{path} was saved before Parley 0.6.0. Load and save it with {OLDEST_RELEASE}, or make the twin again."
+        )
 
     try:
         return SavedTwin.model_validate_json(data)

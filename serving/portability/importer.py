@@ -29,6 +29,7 @@ from memory.journal.uploads import NewFile, NewUpload, ReadingChoice
 from memory.postgres import Connection
 from memory.retrieval.postgres_index import add_saved
 from memory.retrieval.saved_vectors import rename_vectors
+from memory.stored_format import OLDEST_RELEASE
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
@@ -307,7 +308,7 @@ def _parse_manifest(data: bytes) -> Manifest:
         raise RequestError(
             f"The export has format {version}, and this Parley reads only {FORMAT}.",
             422,
-            "If it was made before 0.6.0, import it with 0.6.0 first, and export it again there. "
+            f"If it was made before 0.6.0, import it with {OLDEST_RELEASE} first, and export it again there. "
             "Or unpack it, and upload what is in its folder “files”.",
         )
     return Manifest.model_validate_json(data)

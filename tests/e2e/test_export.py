@@ -80,7 +80,7 @@ def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient
     refused = post_import(client, "veteran", export | {"parley.json": '{"format": 4}'})
     assert_problem(refused, 422)
     assert "has format 4" in refused.text
-    assert "import it with 0.6.0 first" in refused.text
+    assert "import it with 0.6.0 (commit 0c1ab866) first" in refused.text
     assert "folder “files”" in refused.text
 
 

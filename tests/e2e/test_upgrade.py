@@ -370,5 +370,7 @@ def test_a_backup_from_before_0_6_0_is_refused(tmp_path: Path) -> None:
     finally:
         embedded_postgres.stop(old / "postgres")
 
-    assert "restore that with 0.6.0" in run_on_state(new, "restore", backup)[1]
+    refusal = run_on_state(new, "restore", backup)[1]
+    assert "restore that with 0.6.0" in refusal
+    assert "commit 0c1ab866" in refusal
     assert not new.exists()

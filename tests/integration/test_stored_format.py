@@ -29,14 +29,14 @@ def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_an_old_state_folder_is_refused(command: str, state: Path, capsys: pytest.CaptureFixture[str]) -> None:
     before = list_contents(state)
     assert run_cli(command.split()) == 2
-    assert "Start it once with 0.6.0" in capsys.readouterr().err
+    assert "Start it once with 0.6.0 (commit 0c1ab866)" in capsys.readouterr().err
     assert list_contents(state) == before
 
 
 def test_a_state_folder_without_a_marker_is_refused(state: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (state / "postgres" / "format").unlink()
     assert run_cli(["serve"]) == 2
-    assert "Start it once with 0.6.0" in capsys.readouterr().err
+    assert "Start it once with 0.6.0 (commit 0c1ab866)" in capsys.readouterr().err
 
 
 def test_a_newer_state_folder_is_refused(state: Path, capsys: pytest.CaptureFixture[str]) -> None:

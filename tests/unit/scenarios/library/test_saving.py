@@ -177,7 +177,7 @@ def drop_first_event(text: str) -> str:
         (lambda _: "I love pizza.", "not a saved twin"),
         (lambda text: text[:-20], "cut off"),
         (lambda text: text.replace('"parley_twin":3', '"parley_twin":4'), "Upgrade Parley"),
-        (lambda text: text.replace('"parley_twin":3', '"parley_twin":1'), "with 0.6.0"),
+        (lambda text: text.replace('"parley_twin":3', '"parley_twin":1'), r"with 0.6.0 \(commit 0c1ab866\)"),
         (lambda text: text.replace("preference_stated", "wish_made"), "damaged"),
         (drop_first_event, "damaged"),
     ],
