@@ -23,6 +23,7 @@ COPY offline ./offline
 COPY ingestion ./ingestion
 COPY serving ./serving
 COPY scenarios ./scenarios
+COPY examples ./examples
 RUN pip install --no-cache-dir --no-deps --no-build-isolation -e . \
  && python -m compileall -q parley memory graph actors negotiation ingestion offline serving scenarios serve_app.py \
  && useradd --create-home --home-dir /var/lib/parley-home parley \

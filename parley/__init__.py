@@ -38,7 +38,7 @@ def _require_library_packages() -> None:
     if not (installation / "scenarios" / "library").exists():
         raise ImportError(
             "Only Parley's HTTP client is installed: `from parley.client import Client`. "
-            "For Twin and decide, uninstall parley-client, and run `pip install .` in a clone of Parley."
+            "For Twin and decide, uninstall parley-client, and install all of Parley: see docs/how-to/install.md."
         )
 
     for package in _LIBRARY_PACKAGES:

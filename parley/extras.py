@@ -36,11 +36,14 @@ def has_extra(extra: str) -> bool:
 
 
 def format_install_hint(extra: str) -> str:
-    """Return a sentence with an extra's install command. It uses a path, because Parley is not on PyPI."""
-    return f"In Parley's source folder, run `make extras`, or `pip install '.[{extra}]'` if you installed with pip."
+    """Say how to add an extra. It gives no whole command, because the name `parley` on PyPI is not ours."""
+    return (
+        f"Repeat the command that installed Parley, with `{extra}` among its extras: `parley[{extra},...] @ SOURCE`. "
+        "In a checkout, run `make extras`."
+    )
 
 
 def require_extra(extra: str) -> None:
-    """Raise `MissingExtraError` with the install command unless the extra is installed."""
+    """Raise `MissingExtraError` with advice unless the extra is installed."""
     if not has_extra(extra):
         raise MissingExtraError(f"The `{extra}` extra is needed but not installed. {format_install_hint(extra)}")

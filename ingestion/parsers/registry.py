@@ -37,7 +37,7 @@ def load_parsers() -> tuple[Parser, ...]:
             "not_configured",
             "No file can be read, because Parley is not installed, or was updated without being installed again.",
             "Tell whoever runs this server.",
-            for_programs="In Parley's folder, run `make install` or `pip install -e .`. Then restart it.",
+            for_programs="Install Parley again, in a checkout with `make install`. Then restart it.",
         )
     return tuple(parsers[name] for name in sorted(parsers, key=lambda name: (parsers[name].priority, name)))
 

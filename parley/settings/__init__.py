@@ -1,7 +1,7 @@
 """One tree of typed settings, from the environment and an optional `.env`.
 
 Only composition roots call `load_settings()`: serve_app, `parley`, the launcher, an actor's constructor.
-`.env.example` is generated from here: `python -m parley.settings > .env.example`.
+`.env.example` is generated from here: `parley settings > .env.example`.
 """
 
 import os
@@ -380,7 +380,7 @@ def _reject_unknown_names() -> None:
             advice = _correct_plugin_setting(name.upper())
         else:
             closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
-            advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
+            advice = f"Did you mean {closest[0]}?" if closest else "See `parley settings`."
         if advice:
             problems.append(f"  {name}: There is no such setting. {advice}")
 
@@ -446,7 +446,7 @@ def _format_error(path: tuple[int | str, ...], message: str) -> str:
     """Write a validation error as an indented line that names the setting's environment variable."""
     name = "__".join(str(part) for part in path).upper()
     prefix = "" if name.startswith(("OPENAI", "GEMINI_API", "GOOGLE_API")) else "PARLEY_"
-    return f"  {prefix}{name}: {message} See .env.example."
+    return f"  {prefix}{name}: {message} See `parley settings`."
 
 
 def _list_sections() -> dict[str, dict[str, FieldInfo]]:

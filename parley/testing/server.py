@@ -102,7 +102,7 @@ def running_server(state: Path, now: str = JUNE, **settings: str) -> Generator[R
     Args:
         state: The folder for its data and logs. A later server in the same folder goes on from them.
         now: The time at which its clock stands, in ISO 8601.
-        settings: Environment variables, as in `.env.example`.
+        settings: Environment variables, as `parley settings` lists them.
     """
     environment = server_environment(state, now, settings)
     try:

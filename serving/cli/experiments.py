@@ -1,6 +1,7 @@
 """Commands that run demos, simulations and self-tests."""
 
 import os
+import shutil
 import sys
 from functools import partial
 from pathlib import Path
@@ -51,8 +52,23 @@ def demo(
 
 
 @command()
+def examples(
+    folder: Annotated[Path, Argument(help="A folder that does not exist yet.")] = Path("examples"),
+    as_json: Json = False,
+) -> None:
+    """Copy the studies, programs and notebooks that the docs refer to."""
+    from parley.settings import REPOSITORY
+
+    if folder.exists():
+        raise ValueError(f"{folder} exists already, and has not been changed. For a fresh copy, name another folder.")
+    # In a checkout, this is a link to `examples/`. A wheel has the files themselves.
+    shutil.copytree(REPOSITORY / "scenarios" / "examples", folder, ignore=shutil.ignore_patterns("__pycache__"))
+    report(as_json, {"folder": folder}, f"Copied the examples to {folder}.")
+
+
+@command()
 def simulate(
-    file: Annotated[Path, Argument(help="The study, as YAML.")],
+    file: Annotated[Path, Argument(help="The study, as YAML. `parley examples` copies some to start from.")],
     out: Annotated[Path | None, Option(help="Results folder; a partial run is resumed. Default: out/NAME.")] = None,
     workers: Annotated[int | None, Option(min=1, help="Rooms at once. Default: 64, or one poll per core.")] = None,
     ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster.")] = None,

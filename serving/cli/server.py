@@ -294,6 +294,14 @@ def reset(
     report(as_json, {"deleted": settings.folder}, "Deleted all data.")
 
 
+@command("settings")
+def print_settings() -> None:
+    """Print every setting with its default, as a template for ~/.local/share/parley/.env, or a checkout's .env."""
+    from parley.settings import render_env_example
+
+    print(render_env_example(), end="")
+
+
 @command()
 def version(as_json: Json = False) -> None:
     """Print the installed version."""

@@ -253,7 +253,7 @@ def _check_plugins() -> Iterator[DoctorFinding]:
         if list_plugins(group):
             yield DoctorFinding("ok", title, ", ".join(loaded) or "none")
         else:
-            yield DoctorFinding("failed", title, "not even Parley's own are installed; run `make install`")
+            yield DoctorFinding("failed", title, "not even Parley's own are installed; install Parley again")
 
 
 def _check_connectors(settings: Settings) -> Iterator[DoctorFinding]:

@@ -42,7 +42,7 @@ def test_missing_extra_gives_its_install_command(name: str, extra: str, monkeypa
     monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
     with pytest.raises(RejectedInputError) as rejection:
         parse(name, b"data")
-    assert f"pip install '.[{extra}]'" in rejection.value.for_programs
+    assert f"`parley[{extra},...] @ SOURCE`" in rejection.value.for_programs
 
 
 @pytest.mark.lacking("" if shutil.which("espeak-ng") else "Install espeak-ng.")

@@ -69,7 +69,7 @@ async def test_missing_connector_gives_the_install_command(extra: str, monkeypat
     monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
     with pytest.raises(RequestError) as raised:
         await Connectors(Settings()).fetch(extra.replace("-", "_"), {}, {})
-    assert f"pip install '.[{extra}]'" in raised.value.for_programs
+    assert f"`parley[{extra},...] @ SOURCE`" in raised.value.for_programs
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_missing_extra_gives_the_install_command(
     if variable:
         monkeypatch.setenv(variable, "example")
     assert run_cli(command.split()) == 2
-    assert f"pip install '.[{extra}]'" in capsys.readouterr().err
+    assert f"`parley[{extra},...] @ SOURCE`" in capsys.readouterr().err
 
 
 def test_the_client_and_the_citation_have_the_version_of_the_project() -> None:

@@ -15,10 +15,10 @@ from parley.settings.groups import FAST_MODELS, STRONG_MODELS
     ("name", "advice"),
     [
         ("PARLEY_SHRE", "Did you mean PARLEY_SHARE"),
-        ("PARLEY_RAY__IDLE_S", "See .env.example"),
+        ("PARLEY_RAY__IDLE_S", "See `parley settings`"),
         ("PARLEY_CONNECTORS__NETWORKS", "or PARLEY_CONNECTORS__<KIND>__<FIELD>"),
         ("PARLEY_AUTH_ISSUER", "Did you mean PARLEY_AUTH__ISSUER"),
-        ("PARLEY_LIMITS__ROOMS", "See .env.example"),
+        ("PARLEY_LIMITS__ROOMS", "See `parley settings`"),
         ("PARLEY_BOT__TELEGRAM_TOKEN", "Use PARLEY_BOT__<SERVICE>__<FIELD>"),
     ],
 )
