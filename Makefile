@@ -58,7 +58,7 @@ ifneq ($(PART),packages)
 	@$(PYTEST) -m slow --ignore $(ALONE) $(addprefix --part ,$(PART))
 endif
 
-test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
+test-wheel: .venv/.dev ## Install from the wheel and from a Git URL, and run the demo, a server and the studies
 	@tools/test_wheel.sh
 
 test-image: .venv/.dev ## Build the container image with Buildah, then decide, back up and restore in it (needs root)
