@@ -28,13 +28,14 @@ from parley.settings import REPOSITORY
 from parley.testing import ScriptedEndpoint
 from parley.testing.server import RunningServer, running_server
 from parley.testing.waiting import wait_for
+from serving.auth.tokens import issue_local_token
 from serving.stores.room_index import load_listed_rooms
 from tests.e2e import stores
 from tests.e2e.commands import run_on_state
 from tests.e2e.server import ApiClient, get_winner
 from tests.fakes.events import AT
 from tests.graph_fixtures import read_vote_query
-from tests.releases import plans
+from tests.releases import planners, plans
 from tests.releases.events import place_samples, store_old_events
 from tests.releases.state import (
     ANA,
@@ -251,6 +252,51 @@ def assert_debate_is_decided(client: ApiClient, room: str) -> None:
     client.api.agree(room, BEN, proposal=state["debate"]["proposal"]["id"])
     wait_for(lambda: client.room(room)["status"] == "closed", "both agreements close the debate")
     assert get_winner(client.room(room)) == "hiking"
+
+
+@opens_a_state
+@pytest.mark.parametrize("version", ["0.6.0", "0.7.0"])
+def test_a_planner_continues_with_its_proposals(version: str, tmp_path: Path, llm_endpoint: ScriptedEndpoint) -> None:
+    file = planners.FOLDER / f"{version}.tar.gz"
+    release = read_release(file)
+    load_state(file, tmp_path)
+    with (
+        running_server(tmp_path, **SETTINGS | llm_endpoint.environment) as server,
+        (client := ApiClient.at(server.url)).http,
+        ApiClient.at(server.url, issue_local_token(tmp_path, planners.PLANNER, plans=[PROJECT])).api as planner,
+    ):
+        client.wait_for_jobs()
+        for name, room in release.rooms.items():
+            report = planner.http.get(f"/rooms/{room}").raise_for_status().json()
+            assert select_lasting(report) == select_lasting(release.observed[name]), name
+
+        def list_stages() -> list[str | None]:
+            listed = {proposal.room_id: proposal.state for proposal in planner.list_proposals(PROJECT)}
+            return [listed.get(release.rooms[title]) for title in planners.PROPOSALS]
+
+        assert list_stages() == ["adopted", "open", "under_review", "withdrawn"]
+
+        concert, motto, robes, _ = (release.rooms[title] for title in planners.PROPOSALS)
+        planner.revise_plan(robes, title="Robes", text="- We wear red robes.")
+        client.wait_for_result(robes)
+        planner.put_plan_to_people(robes)
+        for room, person in [(motto, BEN), (robes, ANA), (robes, BEN)]:
+            client.api.agree(room, person, proposal=client.wait_for_result(room)["debate"]["proposal"]["id"])
+        done = ["adopted", "adopted", "adopted", "withdrawn"]
+        wait_for(lambda: list_stages() == done, "Ana's saved agreement counts, and so does the revision")
+
+        client.api.delete_room(concert)
+        client.wait_for_jobs()
+        assert list_stages() == done
+        lines = {text for _, text, state in map_lines(read_plan(client)).values() if state == "holds"}
+        assert lines >= {"We sing in the hall.", "Our motto is joy.", "We wear red robes."}
+
+
+def select_lasting(report: dict[str, Any]) -> list[Any]:
+    """Return what an upgrade must not change in a planner's report of a room. 0.6.0 gave no `answer` to compare."""
+    proposal = report["proposal"] and itemgetter("id", "headline", "decision", "is_vetoed")(report["proposal"])
+    answer = report["answer"] if report["title"] in planners.REQUESTS.values() else None
+    return [proposal, answer, *itemgetter("title", "status", "closes_at", "objections", "impossible")(report)]
 
 
 @pytest.fixture(scope="module")
