@@ -99,6 +99,8 @@ def test_setup_commands_and_settings_exist(line: str) -> None:
     match shlex.split(line):
         case ["make", target]:
             assert f"\n{target}:" in (REPOSITORY / "Makefile").read_text()
+        case ["uv", "tool", "install", *_]:
+            assert line in (REPOSITORY / "docs/how-to/install.md").read_text(), "`make test-wheel` runs that one"
         case ["source", ".venv/bin/activate"]:
             pass  # `make` creates it
         case ["export", assignment]:

@@ -1,13 +1,16 @@
 """This version opens the states, exports and twins that released ones saved in `tests/releases/`."""
 
+import json
 import re
 import tomllib
 from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from io import BytesIO
 from operator import itemgetter
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import psycopg
 import pytest
@@ -72,12 +75,25 @@ def test_released_migrations_are_unchanged(file: Path) -> None:
     assert released.items() <= hash_migrations().items()
 
 
+def count_exported_events(export: bytes) -> Counter[str]:
+    with ZipFile(BytesIO(export)) as archive:
+        return Counter(json.loads(line)["event"]["kind"] for line in archive.read("journal.jsonl").splitlines())
+
+
+def list_saved_events(twin: Path) -> list[tuple[str, str]]:
+    return [(stored["key"], stored["event"]["kind"]) for stored in json.loads(twin.read_bytes())["events"]]
+
+
 @pytest.mark.parametrize("version", SAVED)
 def test_an_export_is_imported(client: ApiClient, version: str) -> None:
     uid = f"ana-of-{version.replace('.', '-')}"
     export = (RELEASES / f"{version}.export.zip").read_bytes()
     assert client.http.post(f"/people/{uid}/import", files={"file": export}).raise_for_status().json()["files"] == 1
     client.wait_for_projections()
+
+    again = client.http.get(f"/people/{uid}/export").raise_for_status().content
+    lost = count_exported_events(export) - count_exported_events(again)
+    assert set(lost) == {"consent_changed", "release_changed", "disclosed"}, "these hold only on the former server"
 
     known = client.list_preferences(uid)
     assert {"dealbreaker peanuts", "like hiking"} <= set(known)
@@ -87,9 +103,11 @@ def test_an_export_is_imported(client: ApiClient, version: str) -> None:
 
 @pytest.mark.filterwarnings("ignore:.*did not understand all")
 @pytest.mark.parametrize("version", SAVED)
-def test_a_saved_twin_is_loaded(version: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_saved_twin_is_loaded(version: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PARLEY_ENV_FILE", "")
     ana = Twin.load(RELEASES / f"{version}.twin")
+    ana.save(tmp_path / "again.twin")
+    assert list_saved_events(tmp_path / "again.twin") == list_saved_events(RELEASES / f"{version}.twin")
 
     quotes = {entry.quote for entry in ana.profile.current}
     assert quotes == {"I am allergic to peanuts.", "I love hiking.", "I like pizza."}

@@ -95,6 +95,24 @@ def test_missing_extra_gives_the_install_command(
     assert f"`parley[{extra},...] @ SOURCE`" in capsys.readouterr().err
 
 
+def test_the_examples_are_copied_but_never_over_a_users_changes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    study = Path("examples/studies/retreat.yaml")
+    assert run_cli(["examples"]) == 0
+    assert study.read_text() == (REPOSITORY / study).read_text()
+
+    study.write_text("title: Mine")
+    assert run_cli(["examples"]) == 2
+    assert study.read_text() == "title: Mine"
+
+
+def test_an_installation_prints_the_template_that_a_checkout_has(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_cli(["settings"]) == 0
+    assert capsys.readouterr().out == (REPOSITORY / ".env.example").read_text()
+
+
 def test_the_client_and_the_citation_have_the_version_of_the_project() -> None:
     citation = yaml.safe_load((REPOSITORY / "CITATION.cff").read_text())
     assert CLIENT["project"]["version"] == citation["version"] == PROJECT["version"]
