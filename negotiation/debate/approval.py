@@ -25,7 +25,9 @@ _WITHDRAWN = Approval(answer="stop", advice="It was withdrawn. Do not do it.")
 _NOT_ADOPTED = Approval(answer="stop", advice="People did not agree to it. Do not do it.")
 # One reason for all causes, so that a planner cannot tell a private objection from a twin's secret.
 _OPPOSED = Approval(
-    answer="stop", advice="Somebody is against it, or cannot have it. Drop it, or meet `objections` and `impossible`."
+    answer="stop",
+    advice="Somebody is against it, or cannot have it. Drop it, or change it. "
+    "The room shows any `objections` and `impossible` lines once the twins have spoken.",
 )
 _OUTAGE = Approval(
     answer="wait", advice="The LLM is not available, so the check waits. Do other work, and read this room later."

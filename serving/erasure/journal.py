@@ -73,8 +73,8 @@ _KEPT_OF_PERSON = (
 _KEPT_BY_TWINS = "Each participant's own votes, comments, confidences and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other copies are deleted too."
 _KEPT_AS_HASH = (
-    "A hash of each sentence and entry, so that it is left out if you import its file again, "
-    "and whether to ask you then about a missing limit."
+    "A hash of each sentence and entry, but not its words, so that it is left out if you import its file again. "
+    "If it may have been a hard limit, you are then asked to confirm your limits."
 )
 _KEPT_RESTRICTED = "A hash of each entry that you had restricted, so that it stays so if you import it again."
 _DELIVERED = "Whatever people have read, and the decisions that other apps, mailboxes and calendars have received."

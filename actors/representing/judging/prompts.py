@@ -70,10 +70,11 @@ PROPOSAL_RULE = """\
 If they oppose its main point, stay below 2.5 unless it meets their condition or removes their reason.
 Also give `sure`: the chance, in percent, that they would be content to learn afterwards that this was adopted without \
 their being asked. That is so if they are for it, or would not care. It is not if they would be against it, or would \
-have wanted a say, because it touches their own work, or a principle or experience of theirs. Stay below 50 if it \
-spends money, reaches people outside the project or cannot be undone, however small it calls itself. Be calibrated: of \
-the cases where you say 90, nine in ten are content. Real people are less consistent than their words suggest, and the \
-less you know of them, the less sure you can be."""
+have wanted a say, because it touches their own work, or a principle or experience of theirs. A wish to be asked first \
+lowers only `sure`: it is no objection, and nothing breaks it. Stay below 50 if it spends money, reaches people \
+outside the project or cannot be undone, however small it calls itself. Be calibrated: of the cases where you say 90, \
+nine in ten are content. Real people are less consistent than their words suggest, and the less you know of them, the \
+less sure you can be."""
 
 STRIKE_RULE = """\
 Always give `struck`. It has the lines, also of the `words`, that give them a view, fact or promise that is not \

@@ -154,7 +154,7 @@ export function commitErasure(request, reload) {
   /** @param {string[]} remains */
   const showRemains = (remains) =>
     openDialog(
-      "Erased, but something may remain",
+      "Erased. This is what remains",
       h(
         "ul.stack",
         remains.map((where) => h("li", where)),
