@@ -71,7 +71,7 @@ services:
 
   app:
     build: .
-    image: parley:0.7.0
+    image: parley:0.8.0
     pull_policy: build
     init: true
     shm_size: 1gb

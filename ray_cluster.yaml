@@ -21,7 +21,7 @@ auth:
   ssh_private_key: ~/.ssh/parley_ray  # The head gets a copy to start the workers. Use it for nothing else.
 
 docker:
-  image: parley:0.7.0
+  image: parley:0.8.0
   container_name: parley
   pull_before_run: false
   run_options:

@@ -34,7 +34,7 @@ spec:
           enableServiceLinks: false  # their variables would start with PARLEY_
           containers:
             - name: ray
-              image: parley:0.7.0
+              image: parley:0.8.0
               ports:
                 - {name: gcs-server, containerPort: 6379}
                 - {name: dashboard, containerPort: 8265}

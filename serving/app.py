@@ -39,7 +39,7 @@ def create_app(settings: Settings) -> FastAPI:
     ]
     app = problems.ParleyApp(
         title="Parley",
-        version="0.7.0",
+        version="0.8.0",
         description="Digital twins that negotiate for the people they represent.",
         openapi_tags=[{"name": "core", "description": "Start here: enough for a complete front end."}],
         lifespan=partial(_run_services, settings, requests),
