@@ -14,8 +14,8 @@ or under their byline or signature, and fiction are not the author's. A text wit
 
 One thing per statement:
 - Every hard limit, however indirect: a diagnosis, faith, shift, journey, a dependant's need. A dislike, firm \
-opinion or wish to be asked first is none. A price, diet or intolerance they clearly would exceed is `soft`. Dates count from \
-the writing. Mornings are 5-12 h, afternoons 12-18, evenings 17:30-23:30.
+opinion or wish to be asked first is none. A price, diet or intolerance they clearly would exceed is `soft`. Dates \
+count from the writing. Mornings are 5-12 h, afternoons 12-18, evenings 17:30-23:30.
 - Lasting tastes, wishes, skills, offers, close relations, key facts.
 - A whole position on what a group should do: each proposal, argument, doubt, concession, and how far they \
 would go.

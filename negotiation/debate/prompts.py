@@ -60,9 +60,9 @@ where that serves the group, and always where somebody says that it is not possi
 their twin's. Otherwise set `keeps_decision`, and write only the `dissent`. A new version is read on its own, and \
 lists all that it `ends` again.""",
     "is_challenge": """\
-A member who missed the decision has challenged the lines `asked_to_change`. "Keep it as it is" only quotes them, and \
-changes nothing. Any other version is added to the `plan`: write only what is new, and list in `ends` each line that \
-it replaces or drops. If nothing is adopted, all those lines end. Never hint at who has challenged them.""",
+A member who missed the decision has challenged the lines `asked_to_change`. The first proposal only quotes them, \
+and changes nothing. Any other version is added to the `plan`: write only what is new, and list in `ends` each line \
+that it replaces or drops. If nothing is adopted, all those lines end. Never hint at who has challenged them.""",
     "plan_has_changed_since": """\
 Another decision has changed the plan since, so write a new version that fits it.""",
     "setback": """\

@@ -92,7 +92,7 @@ async def ask_for_verdicts(debate: Debate, twins: Panel, person: str, draft: Dra
     before = debate.recall_verdicts(person, draft.options[0]) if draft.options else None
     unknown = TwinVerdicts(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # Earlier decisions still occupy the person's time, except the lines of the plan that this proposal would end.
-    # "Keep it as it is" restates the disputed lines, so those are freed, or it would clash with its own bookings.
+    # Keeping a decision restates the disputed lines, so those are freed, or it would clash with its own bookings.
     asked = debate.question
     is_keeping = any(option.keeps_plan for option in draft.options)
     question = asked if is_keeping else asked.with_ends(id for option in draft.options for id in option.ends)

@@ -11,10 +11,13 @@ from parley.events.room import MessageWritten, ProposalMade
 from parley.identity import derive_id
 from parley.journal import NewEvent
 from parley.ledger import Ledger
-from parley.options import KEEP_AS_IT_IS, join_facts
+from parley.options import join_facts
 from parley.plan import Decision
 from parley.rooms.config import RoomConfig
 from parley.rooms.proposals import Proposal, announce, make_resolution
+
+KEEP_THE_DECISION = "Keep this decision"
+"""Heads the challenged lines. Above "Remove the file", a poll's "Keep it as it is" would read as the opposite."""
 
 _TIME_TO_CHALLENGE = timedelta(weeks=1)
 _EXPLANATION = (
@@ -63,7 +66,7 @@ def build_challenge(config: RoomConfig, ledger: Ledger) -> list[NewEvent]:
         return []
 
     points = "\n".join(f"- {escape_markdown(line.text)}" for line in decision.endable)
-    keep = make_resolution(KEEP_AS_IT_IS, points, join_facts([line.facts for line in decision.endable]))
+    keep = make_resolution(KEEP_THE_DECISION, points, join_facts([line.facts for line in decision.endable]))
     proposal = Proposal(resolution=replace(keep, keeps_plan=True), explanation=_EXPLANATION)
 
     opening = build_opening(replace(config, keepers=decision.list_agreed()))

@@ -145,7 +145,7 @@ def _list_lines(
         point = part.point or Point(heading="Also" if lines[-1].heading else "", cells=(facts[0].label,))
         lines.append(_join_point(point, facts))
 
-    asked = () if resolution.keeps_plan else question.project_context.ends  # "Keep it as it is" quotes them itself.
+    asked = () if resolution.keeps_plan else question.project_context.ends  # It quotes them itself.
     ending = [line for line in reader.plan if line.id in resolution.ends]
     staying = [line for line in reader.plan if line.id in asked and line not in ending and not line.note]
     lines += [CardLine(heading="This ends", text=line.text, ended=line) for line in ending]

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from negotiation.plan.challenges import KEEP_THE_DECISION
 from parley.client.models import PlanDecision, RoomState
 from parley.options import KEEP_AS_IT_IS
 from parley.testing import Move, Scenario, ScriptedEndpoint
@@ -71,7 +72,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     room = team.challenge(veto=True)
     assert team.challenge(veto=True) == room
     seen = team["ana"].api.wait_for_result(room)
-    assert (seen.title, seen.debate.proposal.headline) == ("Challenge: Shall we sing outside?", KEEP_AS_IT_IS)
+    assert (seen.title, seen.debate.proposal.headline) == ("Challenge: Shall we sing outside?", KEEP_THE_DECISION)
     assert '"is_challenge":true' in team.llm.list_prompts("MediatorText", REASON)[0]
     assert "exams" not in seen.model_dump_json()
     assert seen.config.opened_by is None
@@ -99,7 +100,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
 def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:
     [before] = team.list_decisions()
     team.llm.play(Scenario(answers=KEEPS))
-    assert team.agree_and_close(team.challenge(), "ana", "ben").winner == KEEP_AS_IT_IS
+    assert team.agree_and_close(team.challenge(), "ana", "ben").winner == KEEP_THE_DECISION
 
     [after] = team.list_decisions()
     assert (after.lines, after.challenged_in, after.may_challenge) == (before.lines, None, False)

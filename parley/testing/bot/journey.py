@@ -430,7 +430,7 @@ class JourneyContract:
         see(ben, of_ben, "is your challenge")
         ben.say(of_ben, "I have zqx on Mondays.")
         be_told(ben, of_ben, "challenged it. The mediator")
-        see(ana, group, "Keep it as it is")
+        see(ana, group, "Keep this decision")
         ana.say(group, "/plan")
         plan = see(ana, group, ": the plan").text
         assert ("Buy darts: Ana" in plan, "is being challenged" in plan, "Added by" in plan) == (True, True, False)

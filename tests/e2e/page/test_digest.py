@@ -41,7 +41,7 @@ def test_the_inbox_shows_a_digest_in_full_with_three_answers(
         expect(tab.page.get_by_label("What should change?")).to_have_value("I liked the old name.")
         expect(tab.page.get_by_role("dialog").get_by_role("checkbox", checked=True)).to_have_count(2)
         tab.press("Send my challenge")
-        tab.expect_text("Keep it as it is")
+        tab.expect_text("Keep this decision")
         assert [each.answer for each in club.list_digests()[0].settled] == ["agreed", "ask_me", "objected"]
 
         tab.continue_as(club.cem, "inbox")
@@ -70,5 +70,5 @@ def test_a_one_off_change_is_challenged_from_the_history(
         tab.press("Challenge it", history)
         tab.type("What should change?", "The old link was right.")
         tab.press("Send my challenge")
-        tab.expect_text("Keep it as it is")
+        tab.expect_text("Keep this decision")
         assert "being challenged" in club.list_digests()[0].settled[0].fate

@@ -251,7 +251,7 @@ def test_whoever_missed_a_decision_challenges_it(
     tab.follow("See the challenge")
     assert tab.last_segment == opened
     expect(tab.record).to_contain_text("its lines end")
-    expect(tab.record).to_contain_text("Keep it as it is")
+    expect(tab.record).to_contain_text("Keep this decision")
     expect(tab.record).to_contain_text("We rehearse on Mondays")
     expect(tab.record.get_by_role("deletion")).to_have_count(0)
     expect(tab.page.locator("main")).not_to_contain_text("zqx")
