@@ -68,7 +68,11 @@ def _find_usual_deadline(history: RoomHistory, opened: datetime, woke_at: dateti
         deadline = min([max(deadline, posted_at + reading_time), *_list_limits(times, since)])
 
     woke_at = woke_at or max((wake.at for wake in history.list_since_closing(ServerWoke)), default=opened)
-    if woke_at <= opened or (options and all(option.has_begun(woke_at, config.question.zone) for option in options)):
+    set_at = [
+        stored.occurred_at for stored in history.submissions if isinstance(stored.event.submission, DeadlineChanged)
+    ]
+    is_too_late = options and all(option.has_begun(woke_at, config.question.zone) for option in options)
+    if woke_at <= max([opened, *set_at]) or is_too_late:  # Whoever set the deadline since then knew of the pause.
         return deadline
     times = _list_first_times(options, config.question, woke_at)
     return max(deadline, min([woke_at + reading_time, *_list_limits(times, woke_at)]))

@@ -10,6 +10,7 @@ from negotiation.commands import CastVote
 from negotiation.room_state.deadline import find_deadline
 from negotiation.room_state.state import RoomHistory
 from parley.options import Facts
+from parley.rooms.submissions import DeadlineChanged
 from serving.notifications.rules import derive_notifications
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT, make_list, make_time
@@ -43,6 +44,13 @@ async def test_the_deadline_waits_for_a_tenth_of_the_rooms_time(slept: float, cl
     room.advance(hours=closes - slept + 0.01)
     await room.run(find_wake=awake)
     assert (await room.history()).closed_by == "deadline"
+
+
+async def test_a_deadline_that_is_set_after_the_sleep_is_not_moved_for_it() -> None:
+    room = await wake_poll(168)
+    awake = AsyncMock(return_value=room.clock.now())
+    await room.run(DeadlineChanged(closes_at=room.clock.now() + HOUR), find_wake=awake)
+    assert count_hours(await room.history()) == 169
 
 
 async def test_a_vote_counts_that_arrives_before_the_room_has_noticed_the_sleep() -> None:
