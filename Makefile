@@ -135,6 +135,7 @@ my-model: .venv/.ready ## Measure the main results with your LLM, after a cost e
 	@$(PY) -m evals my-model $(ARGS)
 
 pictures: .venv/.dev ## Update the screenshots in the docs and on the page
+	@$(MAKE) --no-print-directory npm-for-tests
 	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py tests/e2e/page/test_debate.py tests/e2e/page/test_first_visit.py
 	@cp out/page/debate-light.png out/page/debate-dark.png serving/web/pictures/
 	@for picture in docs/images/room.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
