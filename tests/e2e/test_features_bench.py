@@ -9,6 +9,8 @@ from evals.prose import ProseGenerator
 from tests.browser_fixtures import NEEDS_CHROMIUM
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.own_process("The benchmark measures programs and servers that it starts itself.")
+
 
 def run_features(folder: Path, *options: str) -> dict[str, dict[str, float]]:
     prose = ProseGenerator(0)

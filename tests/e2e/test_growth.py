@@ -17,7 +17,14 @@ from parley.settings import REPOSITORY
 ALLOWANCE = {"statements": 10, "rows": 20, "graph_queries": 10}
 """History may change an operation's course a little. One more of anything for each room or message is over this."""
 
-ACTIVATING = {"erase_upload", "erase_memory", "erase_memory: of the first day", "disconnect"}
+ACTIVATING = {
+    "erase_upload",
+    "erase_file",
+    "erase_session",
+    "erase_memory",
+    "erase_memory: of the first day",
+    "disconnect",
+}
 """An erasure reloads a twin. Only these visits may load more because its profile has grown."""
 
 

@@ -83,7 +83,8 @@ def test_xquad_counts_an_answer_only_in_its_own_paragraph(tmp_path: Path) -> Non
 def list_bearings(call: Call) -> object:
     """Say that the statement on a knee bears on stairs, and that no other bears on anything."""
     texts = call.data["texts"].items()
-    return {"texts": [{"n": n, "bears_on": "top floor flat, lift" if "knee" in text else ""} for n, text in texts]}
+    bearing = "renting a top floor flat, lift"  # clearly nearer to the question than the other flats are
+    return {"texts": [{"n": n, "bears_on": bearing if "knee" in text else ""} for n, text in texts]}
 
 
 def test_a_first_prompt_holds_an_entry_that_is_found_by_what_it_bears_on(
