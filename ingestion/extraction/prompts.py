@@ -14,15 +14,14 @@ or under their byline or signature, and fiction are not the author's. A text wit
 
 One thing per statement:
 - Every hard limit, however indirect: a diagnosis, faith, shift, journey, a dependant's need. A dislike, firm \
-opinion or wish to be asked first is none. A price, diet or intolerance they clearly would exceed is `soft`. Dates \
+opinion or wish to be asked is none. A price, diet or intolerance they clearly would exceed is `soft`. Dates \
 count from the writing. Mornings are 5-12 h, afternoons 12-18, evenings 17:30-23:30.
 - Lasting tastes, wishes, skills, offers, close relations, key facts.
 - A whole position on what a group should do: each proposal, argument, doubt, concession, and how far they \
 would go.
-- What has ended or changed, even as a fact: "Is no longer vegan". Omit what the same file ends.
+- What has ended or changed, even as a fact: "Is no longer vegan". Omit what its file ends.
 - Each secret or intimate matter, even as a fact, or it may be shared.
-- No other anecdotes, nor moods, figures of speech, hypotheticals, requests or unticked boxes. An empty \
-list is fine.
+- No other anecdotes, moods, figures of speech, hypotheticals, requests or unticked boxes. An empty list is fine.
 
 quote: 2-5 exact consecutive words, unique to its sentence. Else add the text's `n`.
 object, detail: short, in English, without a reason.
@@ -42,7 +41,7 @@ private: its sentence is secret or intimate, beyond a bare limit.
 area: {", ".join(get_args(EntryCategory))}.
 {BEARS_ON_RULE}
 more: `occasion` if for one kind only; `until`, its last day, if temporary \
-(a month for a wish about an undated event)."""
+(a month for a wish on an undated event)."""
 
 _NAMES = """\
 names: each sure proper name, copied whole, by its sense there: PERSON, NORP, FAC (a shop visited), \

@@ -115,7 +115,7 @@ class Condition(ExtractedClaim):
 
 
 class OtherLimit(ExtractedClaim):
-    """Any other hard limit, or times you must guess. object: as "No stairs". skippable: it is harmless near them."""
+    """Another hard limit, or times you must guess. skippable: harmless near them."""
 
     kind: Literal["constraint"]
     object: str

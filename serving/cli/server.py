@@ -295,11 +295,12 @@ def reset(
 
 
 @command("settings")
-def print_settings() -> None:
+def print_settings(as_json: Json = False) -> None:
     """Print every setting with its default, as a template for ~/.local/share/parley/.env, or a checkout's .env."""
     from parley.settings import render_env_example
 
-    print(render_env_example(), end="")
+    template = render_env_example()
+    report(as_json, {"template": template}, template.removesuffix("\n"))
 
 
 @command()

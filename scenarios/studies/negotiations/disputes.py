@@ -80,5 +80,5 @@ def read_disputes(folder: Path) -> list[Dispute]:
     """Read the disputes in or below a folder. Raises ValueError if there is none, or one is invalid."""
     files = sorted(folder.rglob("dispute.yaml"))
     if not files:
-        raise ValueError(f"no dispute.yaml under {folder}: Parley's repository has some in evals/negotiation/disputes")
+        raise ValueError(f"no dispute.yaml under {folder}: see evals/negotiation/disputes in a clone for the format")
     return [Dispute(folder=file.parent, **yaml.safe_load(decode_text(file.read_bytes()))) for file in files]
