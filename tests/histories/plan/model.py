@@ -169,7 +169,7 @@ class Club:
             case _ if not line.days:
                 pass
             case "done", "holds" if is_own or person == PEOPLE[0]:
-                line.state, line.is_offered = "done", False
+                line.state, line.is_offered = "done", line.is_offered and not is_own  # Only its owner accepts a task.
             case "open", "done" if is_own or person == PEOPLE[0]:
                 line.state = "holds"
             case "moved", "holds" if is_own:
