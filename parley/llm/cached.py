@@ -90,9 +90,8 @@ class CachedModel:
         call = asyncio.create_task(self._load_or_call(person, key, interpret, request), context=context)
         _calls.add(call)
         call.add_done_callback(_calls.discard)
-        call.add_done_callback(
-            consume_exception
-        )  # Or asyncio logs an abandoned call's failure, with the provider's text.
+        # Otherwise asyncio logs the failure of an abandoned call, with the provider's text.
+        call.add_done_callback(consume_exception)
 
         try:
             return await asyncio.shield(call)
