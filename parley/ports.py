@@ -10,7 +10,7 @@ Start with `Journal`, which holds all state, and `Participant`, which is all tha
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any, NamedTuple, Protocol, runtime_checkable
+from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field
 from pydantic.alias_generators import to_snake
@@ -19,7 +19,7 @@ from parley.events import JournalEvent
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
 from parley.ledger import Ledger
-from parley.records import Authorship, Entity, Fact, Fence, Memory, SavedVector, Value
+from parley.records import Authorship, Entity, Fact, Fence, Memory, MemoryHit, SavedVector, Value
 from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.feedback import Feedback
@@ -268,20 +268,6 @@ class NewMemory(Value):
     def derive_id(self, person: str) -> str:
         """Return the memory's ID, a hash of its owner, source event and part number, so that a retry gets that ID."""
         return str(derive_id("memory", person, *self.place))
-
-
-class MemoryHit(NamedTuple):
-    """A result of a vector search, without its text.
-
-    Attributes:
-        journal_id: The ID of the event that the memory comes from.
-        cosine: The cosine similarity between the memory and the query.
-        part: Which of that event's memories it is, if the event has several.
-    """
-
-    journal_id: str
-    cosine: float
-    part: int = 0
 
 
 class MemoryStore(Protocol):

@@ -88,6 +88,20 @@ class Memory(NamedTuple):
         return Memory(self.id, self.person, self.text, self.metadata, score)
 
 
+class MemoryHit(NamedTuple):
+    """A result of a vector search, without its text.
+
+    Attributes:
+        journal_id: The ID of the event that the memory comes from.
+        cosine: The cosine similarity between the memory and the query.
+        part: Which of that event's memories it is, if the event has several.
+    """
+
+    journal_id: str
+    cosine: float
+    part: int = 0
+
+
 class SavedVector(Value):
     """The unit vector of a memory, or of several messages that share one.
 

@@ -26,9 +26,9 @@ from memory.retrieval.keyword_index import KeywordIndex
 from memory.retrieval.nearest import EntryVectors
 from parley.errors import LlmError, RetrievalError
 from parley.iterables import interleave, take_within
-from parley.ports import MemoryHit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import MAX_DETAILED, estimate_tokens
+from parley.records import MemoryHit
 from parley.rooms.question import RoomQuestion
 
 log = logging.getLogger(__name__)

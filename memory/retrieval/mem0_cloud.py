@@ -25,8 +25,8 @@ import httpx
 from memory.retrieval.mem0_store import build_metadata
 from memory.retrieval.search import is_expired
 from parley.errors import RetrievalError
-from parley.ports import Clock, Embedder, MemoryHit, NewMemory
-from parley.records import Memory, SavedVector
+from parley.ports import Clock, Embedder, NewMemory
+from parley.records import Memory, MemoryHit, SavedVector
 from parley.settings import Mem0Settings
 from parley.system.concurrency import CircuitBreaker
 

@@ -32,8 +32,8 @@ from memory.retrieval.vector_collection import CONNECTIONS, PgVector, VectorColl
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
 from parley.llm.cause import is_interactive
-from parley.ports import NO_EVENT, Clock, Embedder, MemoryHit, NewMemory
-from parley.records import Memory, SavedVector
+from parley.ports import NO_EVENT, Clock, Embedder, NewMemory
+from parley.records import Memory, MemoryHit, SavedVector
 from parley.settings import configure_vendors
 from parley.system.compat import disable_mem0_history, disable_mem0_spacy
 from parley.system.concurrency import LivenessMonitor, PeerUnresponsive

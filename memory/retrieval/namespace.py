@@ -17,8 +17,8 @@ from memory.retrieval.query import to_first_person
 from memory.retrieval.search import MemoryQuery, MemorySearch
 from memory.retrieval.windows import read_embedded_text
 from parley.identity import derive_id
-from parley.ports import Embedder, MemoryHit, MemoryStore
-from parley.records import Memory
+from parley.ports import Embedder, MemoryStore
+from parley.records import Memory, MemoryHit
 from parley.text.words import normalise_text
 
 type _Filter = Callable[[Memory], bool]

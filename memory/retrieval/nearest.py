@@ -5,7 +5,8 @@ from collections.abc import Iterable, Sequence
 
 import numpy as np
 
-from parley.ports import Embedder, MemoryHit, MemoryStore
+from parley.ports import Embedder, MemoryStore
+from parley.records import MemoryHit
 
 _MAX_PARTS = 2
 

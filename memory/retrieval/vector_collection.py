@@ -18,8 +18,7 @@ from pydantic_core import from_json, to_json
 
 from memory.postgres import PostgresSource
 from parley.errors import RetrievalError
-from parley.ports import MemoryHit
-from parley.records import SavedVector
+from parley.records import MemoryHit, SavedVector
 from parley.system.processes import ServerFailed
 
 _SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process

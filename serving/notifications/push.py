@@ -12,7 +12,6 @@ from http import HTTPStatus
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid, b64urlencode
-from pywebpush import WebPusher, WebPushException
 
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
@@ -45,6 +44,8 @@ _WORDS = {
 
 def encrypt_push(subscription: PushSubscription, message: dict[str, str]) -> bytes:
     """Return a message as JSON that only this browser can read. Raises RequestError (422) if its keys are invalid."""
+    from pywebpush import WebPusher, WebPushException  # It imports aiohttp, which is slow.
+
     keys = {"p256dh": subscription.p256dh, "auth": subscription.auth}
     try:
         pusher = WebPusher({"endpoint": subscription.endpoint, "keys": keys})

@@ -3,9 +3,9 @@
 import os
 import secrets
 import shutil
-import subprocess
 import sys
-from contextlib import suppress
+from contextlib import redirect_stdout, suppress
+from io import StringIO
 from pathlib import Path
 
 import psutil
@@ -14,7 +14,6 @@ from parley.settings import Settings
 from parley.system.compat import RAY_LOOPBACK_ENVIRONMENT
 from parley.system.processes import (
     ProcessId,
-    ServerFailed,
     create_short_folder,
     find_free_port,
     kill_session,
@@ -32,13 +31,16 @@ LOCAL_DEFAULTS = {
     "RAY_worker_niceness": "0",  # Ray's default of 15 leaves no lower priority for background work
     "RAY_num_workers_soft_limit": "1",  # an idle worker holds 250 MB, and by default Ray keeps one per CPU
     "RAY_idle_worker_killing_time_threshold_ms": "20000",  # the others outlast the pauses of an import
+    # The first workers load while the node starts, and not once the driver has connected.
+    "RAY_enable_worker_prestart": "1",
+    "RAY_prestart_worker_first_driver": "0",
     # Only the dashboard reads these, and every actor call would pay for them.
     "RAY_task_events_report_interval_ms": "0",
     "RAY_enable_metrics_collection": "0",
     "RAY_SERVE_METRICS_EXPORT_INTERVAL_MS": "2000",
     "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",  # the routes are async
     "RAY_SERVE_RUN_ROUTER_IN_SEPARATE_LOOP": "0",  # saves the proxy two thread switches per request
-    "RAY_SERVE_CONTROL_LOOP_INTERVAL_S": "0.5",  # at 0.1 s this loop is a third of an idle server's CPU time
+    "RAY_SERVE_CONTROL_LOOP_INTERVAL_S": "0.2",  # a start waits for four turns; at 0.1 s an idle server pays
     "RAY_SERVE_PROXY_HEALTH_CHECK_PERIOD_S": "2",  # there is one proxy, so its death must be noticed quickly
     "RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S": "60",  # at 5 s a busy machine's proxy is killed while it imports
 }
@@ -74,45 +76,39 @@ def configure_ray(settings: Settings) -> None:
 
 
 class RayHead:
-    """Runs `ray start --head`, which exits once the node is up and leaves its services in the caller's session.
+    """Runs `ray start --head`, which returns once the node is up and leaves its services in the caller's session.
 
-    Call `configure_ray` first. The caller must have a POSIX session of its own, which `remove_local_ray` kills.
+    The command runs in this process, since a driver needs the same imports. Call `configure_ray` first. The caller must
+    have a POSIX session of its own, which `remove_local_ray` kills.
+
+    Attributes:
+        address: The node's address, for `ray.init`.
     """
 
     def __init__(self, settings: Settings) -> None:
-        folder = _create_temp_folder(settings)
-        self._folder = folder
-        self._address_file = folder / "ray_current_cluster"  # see `address` in the documentation of `ray.init`
-        self._address_file.unlink(missing_ok=True)
+        from ray.scripts.scripts import start
 
-        resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={_OBJECT_STORE_MB << 20}")
-        command = [*RAY_START, *HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
-        command.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
-        command.append(f"--include-dashboard={settings.has_twin_actors}")
-        if settings.has_twin_actors:
-            port = find_free_port()
-            command.append(f"--dashboard-port={port}")
-            (settings.folder / RAY_DASHBOARD_FILE).write_text(f"http://127.0.0.1:{port}")
-
-        self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
-        self._services: list[ProcessId] = []
-        if process := ProcessId.find(self._process.pid):
+        if process := ProcessId.find(os.getpid()):
             process.write(settings.folder / RAY_PID_FILE)
 
-    def wait_for_address(self) -> str:
-        """Wait until the node is up, and return its address for `ray.init`.
+        folder = _create_temp_folder(settings)
+        resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={_OBJECT_STORE_MB << 20}")
+        options = [*HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
+        options.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
+        options.append(f"--include-dashboard={settings.has_twin_actors}")
+        if settings.has_twin_actors:
+            port = find_free_port()
+            options.append(f"--dashboard-port={port}")
+            (settings.folder / RAY_DASHBOARD_FILE).write_text(f"http://127.0.0.1:{port}")
 
-        Raises:
-            ServerFailed: `ray start` failed.
-        """
-        if code := self._process.wait():
-            raise ServerFailed(f"Ray failed to start: `ray start` exited with code {code}.")
-        self._services = _find_services(self._folder)
-        return self._address_file.read_text()
+        with redirect_stdout(StringIO()):  # It explains how to add nodes.
+            start.main(options, standalone_mode=False)
+        self._services = _find_services(folder)
+        self.address = (folder / "ray_current_cluster").read_text()  # see `address` in the documentation of `ray.init`
 
     @property
     def running(self) -> bool:
-        """Whether the node has come up and is still alive."""
+        """Whether the node is still alive."""
         return len(self._services) == len(_SERVICES) and all(service.running for service in self._services)
 
 

@@ -36,12 +36,15 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         port: The port for Serve's HTTP proxy.
         supervisor: Is sent None once the API is up, or the reason why it could not be deployed.
     """
+    from serving.runtime.twin_hosts import build_twin_hosts  # slow to import
+
     os.setsid()
     threading.Thread(target=_exit_with_supervisor, args=[supervisor], daemon=True).start()
 
     try:
         head = RayHead(settings)
-        _connect_and_start_twin_hosts(settings, head)
+        connect(head.address)
+        build_twin_hosts(settings).start()  # They load as long as all of Serve, so they do not wait for a replica.
         try:
             deploy(settings, build, port)
         except ServerFailed as error:
@@ -55,19 +58,6 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         log.exception("The Ray driver failed")
     finally:
         _exit_with_ray()
-
-
-def _connect_and_start_twin_hosts(settings: Settings, head: RayHead) -> None:
-    """Connect to the local Ray once it is up, and start the twin hosts.
-
-    They take as long to load as all of Serve, so they do not wait for the first replica to start them.
-    """
-    import ray.serve  # noqa: F401  these imports take seconds, so they overlap with Ray's start
-
-    from serving.runtime.twin_hosts import build_twin_hosts
-
-    connect(head.wait_for_address())
-    build_twin_hosts(settings).start()
 
 
 def _exit_with_supervisor(supervisor: Connection) -> NoReturn:
@@ -133,18 +123,22 @@ def _deploy_once(settings: Settings, build: BuildApplication, port: int) -> None
             if wait([starting], _CONTROLLER_POLL_S).done:
                 starting.result()
                 break
-        _run_application(settings, build)
+        serve.run_many([serve.RunTarget(build(settings), name=_APPLICATION)], wait_for_applications_running=False)
         starting.result()
+    _wait_for_replicas()
 
 
-def _run_application(settings: Settings, build: BuildApplication) -> None:
-    """Run the API on Ray Serve. Raises ServerFailed with the cause if its replicas do not start."""
+def _wait_for_replicas() -> None:
+    """Wait until the API's replicas run, which Serve itself checks only once a second.
+
+    Raises:
+        ServerFailed: They failed to start.
+    """
     from ray import serve
 
-    try:
-        serve.run(build(settings), name=_APPLICATION)
-    except RuntimeError as error:  # it only names the deployment; the cause ends the traceback in its status
-        deployments = serve.status().applications[_APPLICATION].deployments.values()
-        messages = "\n".join(deployment.message for deployment in deployments)
-        cause = messages.strip().rpartition("\n")[2]
-        raise ServerFailed(f"The API server failed to start: {cause or error}") from error
+    while (application := serve.status().applications[_APPLICATION]).status != "RUNNING":
+        if application.status == "DEPLOY_FAILED":  # The cause ends the traceback in a deployment's message.
+            messages = "\n".join(deployment.message for deployment in application.deployments.values())
+            cause = messages.strip().rpartition("\n")[2]
+            raise ServerFailed(f"The API server failed to start: {cause or application.message}")
+        time.sleep(_CONTROLLER_POLL_S)

@@ -40,7 +40,7 @@ postgres, falkordb = Path(sys.argv[1]), Path(sys.argv[2])
 settings = load_settings(state=postgres.parent, ray={"address": "local", "cpus": 1})
 configure_ray(settings)
 atexit.register(remove_local_ray, settings)
-connect(RayHead(settings).wait_for_address())
+connect(RayHead(settings).address)
 import ray
 
 @ray.remote

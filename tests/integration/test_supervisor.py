@@ -29,9 +29,11 @@ def test_ray_is_replaced_with_its_driver_and_exits_with_the_supervisor(tmp_path:
             os.kill(os.getsid(first.pid), signal.SIGKILL)
             second = wait_for_head(first)
             assert not first.running
-            wait_for(lambda: not second.running, "`ray start` leaves its services behind")
+            wait_for(
+                lambda: any("/raylet/raylet" in read_command_line(pid) for pid in list_process_tree(second.pid)),
+                "a raylet starts",
+            )
             services = list_process_tree(supervisor.pid)
-            assert any("/raylet/raylet" in read_command_line(pid) for pid in services)
             supervisor.kill()
             wait_for(lambda: not any(map(ProcessId.find, services)), "Ray exits")
         finally:

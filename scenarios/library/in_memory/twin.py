@@ -33,11 +33,11 @@ from parley.events.chat import MessageSent
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Project, Teammate
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryHit, MemoryStore, NewMemory
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
-from parley.records import Memory, SavedVector
+from parley.records import Memory, MemoryHit, SavedVector
 from parley.settings.groups import EVIDENCE_TOKENS, RoomSettings
 from scenarios.library.in_memory.importing import GivenFile, ImportReport, InMemoryImporter
 from scenarios.library.in_memory.index import InMemoryIndex

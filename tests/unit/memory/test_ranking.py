@@ -14,8 +14,7 @@ from memory.retrieval.query import find_people, strip_names, to_first_person
 from memory.retrieval.ranking import deduplicate
 from memory.retrieval.search import MemoryQuery, is_expired
 from parley.identity import derive_id
-from parley.ports import MemoryHit
-from parley.records import Memory
+from parley.records import Memory, MemoryHit
 from scenarios.library.in_memory.index import InMemoryIndex
 from tests.unit.memory.namespaces import build_namespace
 

@@ -22,6 +22,7 @@ from serving.supervision import driver
 from serving.supervision.supervisor import PortReservation
 
 MB = 1024 * 1024
+RUNNING = {"parley": SimpleNamespace(status="RUNNING")}
 
 
 class SimulatedStart:
@@ -89,13 +90,13 @@ def script_serve(monkeypatch: pytest.MonkeyPatch, failures: list[Exception]) -> 
             raise failures.pop(0)
 
     monkeypatch.setattr(serve, "start", start)
-    monkeypatch.setattr(serve, "status", lambda: SimpleNamespace(proxies={}))
-    monkeypatch.setattr(serve, "run", lambda application, **_: deployed.append(application))
+    monkeypatch.setattr(serve, "status", lambda: SimpleNamespace(proxies={}, applications=RUNNING))
+    monkeypatch.setattr(serve, "run_many", lambda targets, **_: deployed.append(targets[0].target))
     return deployed
 
 
 def test_the_replicas_load_while_the_proxy_starts(monkeypatch: pytest.MonkeyPatch) -> None:
-    status = SimpleNamespace(proxies={})
+    status = SimpleNamespace(proxies={}, applications=RUNNING)
     deployed = threading.Event()
 
     def start(**_: object) -> None:
@@ -104,7 +105,7 @@ def test_the_replicas_load_while_the_proxy_starts(monkeypatch: pytest.MonkeyPatc
 
     monkeypatch.setattr(serve, "start", start)
     monkeypatch.setattr(serve, "status", lambda: status)
-    monkeypatch.setattr(serve, "run", lambda _, name: deployed.set())
+    monkeypatch.setattr(serve, "run_many", lambda *_, **__: deployed.set())
     driver.deploy(Settings(), lambda _: "application", 8000)
 
 
@@ -119,6 +120,15 @@ def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -
     with pytest.raises(ServerFailed, match=r"proxy.* 5 attempts"):
         driver.deploy(Settings(), lambda _: "application", 8000)
     assert deployed == []
+
+
+def test_replicas_that_fail_end_the_start_with_their_cause(monkeypatch: pytest.MonkeyPatch) -> None:
+    script_serve(monkeypatch, [])
+    api = SimpleNamespace(message="Traceback (most recent call last):\n  ...\nValueError: no such rule\n")
+    failed = {"parley": SimpleNamespace(status="DEPLOY_FAILED", deployments={"api": api})}
+    monkeypatch.setattr(serve, "status", lambda: SimpleNamespace(proxies={}, applications=failed))
+    with pytest.raises(ServerFailed, match=r"failed to start: ValueError: no such rule$"):
+        driver.deploy(Settings(), lambda _: "application", 8000)
 
 
 @pytest.mark.own_process("Another process must hold the port.")
