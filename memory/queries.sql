@@ -434,6 +434,11 @@ WHERE u.id = ANY(ARRAY(SELECT upload FROM upload_file WHERE state = 'queued' AND
 -- name: outbox_done
 DELETE FROM outbox WHERE id = ANY(%(ids)s);
 
+-- name: outbox_texts_done
+DELETE FROM outbox o USING event e
+WHERE o.stream = %(stream)s AND o.version <= %(up_to)s AND (e.stream, e.version) = (o.stream, o.version)
+  AND e.kind IN ('item_imported', 'chunk_imported', 'entities_found');
+
 -- After 1, 2, 4 ... seconds, at most `longest_s`.
 -- name: outbox_failed
 UPDATE outbox SET

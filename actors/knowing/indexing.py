@@ -11,6 +11,7 @@ from memory.encoders.priority import low_priority
 from memory.retrieval.index import Advance
 from parley.errors import is_outage
 from parley.identity import new_transaction
+from parley.journal import StoredEvent
 from parley.records import Fence
 
 log = logging.getLogger(__name__)
@@ -38,18 +39,25 @@ class Indexer:
             self._position = max(self._position, status.position)
         return self._position >= version
 
-    async def index_words(self, version: int, fence: Fence) -> None:
-        """Index the journal at least up to a version. Raises RetrievalError, or SyncError such as Fenced."""
+    async def index_words(self, version: int, fence: Fence, loaded: Sequence[StoredEvent]) -> None:
+        """Index the journal at least up to a version. Raises RetrievalError, or SyncError such as Fenced.
+
+        Args:
+            loaded: Events of the journal, in order, which need not be read again.
+        """
         while self._position < version:
             async with self._lock:
                 if not await self.has_reached(version):
                     end = min(version, self._position + _BATCH_EVENTS)
-                    await self._index_batch(Advance(fence, self._position, end))
+                    await self._index_batch(Advance(fence, self._position, end), loaded)
 
-    async def _index_batch(self, advance: Advance) -> None:
+    async def _index_batch(self, advance: Advance, loaded: Sequence[StoredEvent]) -> None:
         """Add what the next events store or restore, and remove what they retract."""
         journal = self._dependencies.journal
-        events = await journal.read(advance.fence.address, after=advance.before, limit=advance.after - advance.before)
+        count = advance.after - advance.before
+        events = [stored for stored in loaded if advance.before < stored.version <= advance.after]
+        if len(events) < count:
+            events = await journal.read(advance.fence.address, after=advance.before, limit=count)
         events = [*await load_restored(events, journal), *events]
 
         retracted = set(list_retracted_ids(events))

@@ -106,7 +106,7 @@ class Projections:
     async def _index_history(self, version: int, fence: Fence) -> None:
         """Index the words of all events, and embed the history up to a journal version. Raises SyncError."""
         try:
-            await self._indexer.index_words(self._fold.position, fence)
+            await self._indexer.index_words(self._fold.position, fence, self.unprojected)
             await self._indexer.embed_history(version)
         except RetrievalError as error:
             raise SyncError(f"the index of {self._stream} cannot be written: {error}", retryable=True) from error
@@ -159,7 +159,7 @@ class Projections:
 
     async def repair(self, fence: Fence) -> bool:
         """Repair the stores from the journal, and return whether they now agree with it. Links are not restored."""
-        await self._indexer.index_words(self._fold.position, fence)
+        await self._indexer.index_words(self._fold.position, fence, self.unprojected)
         is_consistent = await repair_projections(
             self._principal.uid, self._principal.name, self._dependencies, fence, self.projected_to
         )

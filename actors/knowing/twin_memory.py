@@ -516,7 +516,7 @@ class TwinMemory:
         version = self.fold.position
         if any(message.version == version for message in self.fold.state.unanswered.values()):
             version -= 1
-        await self._indexer.index_words(version, self.fence)
+        await self._indexer.index_words(version, self.fence, self.projections.unprojected)
         return self._namespace
 
     async def voice(self) -> WritingStyle:

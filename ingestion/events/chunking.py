@@ -22,6 +22,7 @@ from parley.text.sentences import ByteOffsets, split_sentences
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]
+_MAX_UNCOUNTED_BYTES = 2 * PASSAGE_WORDPIECES  # Prose has four bytes per wordpiece, and 99 % of messages are shorter.
 _MAX_UNIT_LENGTH = 1_500  # chars; a "sentence" beyond this is cut at spaces
 _MAX_DENSE_UNIT_LENGTH = 290  # For multi-byte text, in which every byte may be a token.
 _MAX_CUT_SHIFT = 200  # Characters that a cut may move to reach a space.
@@ -87,7 +88,7 @@ def split_chunks(
 def split_passages(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
     """Split an item's text, which starts at byte `offset` of its document, into passages to embed."""
     size = len(text.encode(errors="replace"))
-    fits = text.isprintable() and size <= PASSAGE_WORDPIECES  # A wordpiece has at least one byte.
+    fits = text.isprintable() and size <= _MAX_UNCOUNTED_BYTES
     data = list(find_encoded_data(text))
     if fits and not data and text[:1].isalnum() and text == text.strip():  # most messages: one line without markup
         return (EmbeddedPassage(text=text, start=offset, end=offset + size),)

@@ -192,18 +192,17 @@ class QueueReader:
             raise
 
     async def _wait_for_further_files(self) -> None:
-        """Wait a few seconds for files that are still being parsed, unless a batch is full.
+        """Wait a few seconds for files that are still being parsed.
 
-        Small files then share a request, and so the tokens of its instructions.
+        Small files then share a request, and large ones have the CPU until they can be searched.
         """
-        deadline = time.monotonic() + _MAX_GATHER_S
-        while time.monotonic() < deadline:
-            waiting = await self._queue.measure("waiting")
-            if not 0 < sum(waiting.values()) < MAX_BATCH_CHARS:
-                return
+        waiting = sum((await self._queue.measure("waiting")).values())
+        if 0 < waiting < MAX_BATCH_CHARS:
             await asyncio.sleep(_LINGER_S)
-            if not await self._stores.documents.count_unread_files(self._person):
-                return
+
+        deadline = time.monotonic() + _MAX_GATHER_S
+        while waiting and time.monotonic() < deadline and await self._stores.documents.count_unread_files(self._person):
+            await asyncio.sleep(_LINGER_S)
 
     async def _read_batch(
         self, batch: Batch, read: Callable[[Batch], Awaitable[None]], twin: ReadingTwin | None = None

@@ -114,6 +114,10 @@ class Outbox:
         """Delete rows whose events have been projected."""
         await self._acknowledge(ids)
 
+    async def acknowledge_texts(self, stream: str, up_to: int) -> None:
+        """Delete the rows of a twin's imported texts and their names up to a version. Only that twin needs them."""
+        await self._postgres.execute("outbox_texts_done", stream=stream, up_to=up_to)
+
     async def _delete(self, calls: Sequence[Sequence[int]]) -> list[None]:
         """Delete the rows that several callers have acknowledged, in one statement."""
         await self._postgres.execute("outbox_done", ids=[id for ids in calls for id in ids])

@@ -228,7 +228,9 @@ class Projector:
         try:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
-                await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
+                reached = await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
+                if reached > batch.events[-1].version + _BATCH_ROWS:  # It has caught up with a long import.
+                    await self._deps.outbox.acknowledge_texts(batch.stream, reached)
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.events))
                 if select(batch.events, *LEDGER_EVENTS):
