@@ -12,9 +12,8 @@ from copy import replace
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from difflib import SequenceMatcher
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Annotated, NamedTuple
-from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
@@ -129,8 +128,8 @@ class TextStructure:
         )
 
 
-_STRUCTURES = WeakValueDictionary[str, TextStructure]()
-"""Those in use, by their text. The parts of a document share one, because a long diary takes seconds to scan."""
+_share_structure = lru_cache(maxsize=8)(TextStructure)
+"""The parts of a document share one over all steps of its reading, because a long diary takes seconds to scan."""
 
 
 class IndexedText:
@@ -140,7 +139,7 @@ class IndexedText:
         self.index = index
         self.source = source
         self.text = source.text
-        self.structure = _STRUCTURES.setdefault(source.text, TextStructure(source.text))
+        self.structure = _share_structure(source.text) if source.part else TextStructure(source.text)
 
 
 class Segment(NamedTuple):

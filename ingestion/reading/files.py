@@ -37,6 +37,7 @@ from parley.people import Person
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import fingerprint_statements
+from parley.system.concurrency import share_calls
 from parley.system.log import bind_scope
 
 BAD_PASSAGE = "The LLM refused a passage, or gave no usable answer about it in time. The rest was read."
@@ -59,6 +60,8 @@ class FileReader:
         self._queue = stores.open_queue(person.uid)
         self._stream = twin_address(person.uid)
         self._history = stores.open_history(person.uid)
+        # The batches of a document all need the whole of it.
+        self._read_context = share_calls(lambda keys: self._history.read_claims(context=keys))
 
     async def read(self, list_known: ListKnown, batch: Sequence[QueuedText]) -> None:
         """Extract entries from a batch of texts and journal them. Raises LlmError.
@@ -119,7 +122,7 @@ class FileReader:
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
-        events = await self._history.read_claims(context=await self._queue.list_keys(ids))
+        events = await self._read_context(frozenset(await self._queue.list_keys(ids)))
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")

@@ -259,7 +259,7 @@ WHERE kind = 'item_imported'
 UNION
 SELECT key FROM event
 WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
-  AND file_of(payload) IN (SELECT file_of(payload) FROM texts WHERE kind = 'chunk_imported');
+  AND file_of(payload) = ANY(ARRAY(SELECT DISTINCT file_of(payload) FROM texts WHERE kind = 'chunk_imported'));
 
 -- name: files_of_queued_texts
 SELECT DISTINCT ON (f.sha256)

@@ -5,6 +5,8 @@ This splitter knows abbreviations, and may be improved. That of `parley.text.quo
 """
 
 import re
+from array import array
+from bisect import bisect_left
 from itertools import accumulate
 
 from parley.text.locale import join_locales, join_month_prefixes, load_locales
@@ -13,6 +15,7 @@ from parley.text.quotation import NON_LATIN_END
 QUESTION_MARKS = ("?", "\uff1f", "\u061f")
 """The Latin, full-width and Arabic one."""
 
+_NON_ASCII = re.compile(r"[^\x00-\x7f]")
 
 _ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda locale: locale.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
 _MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(locale for locale in load_locales() if locale.dotted_ordinals))
@@ -70,13 +73,14 @@ class ByteOffsets:
     """Maps a text's character offsets to UTF-8 byte offsets: `ByteOffsets("äb")[1] == 2`."""
 
     def __init__(self, text: str) -> None:
-        self._ascii = text.isascii()
-        sizes = (len(char.encode(errors="surrogatepass")) for char in text)
-        self._starts = [] if self._ascii else list(accumulate(sizes, initial=0))
+        wide = () if text.isascii() else _NON_ASCII.finditer(text)
+        self._positions = array("q", (match.start() for match in wide))
+        extra_bytes = (len(text[position].encode(errors="surrogatepass")) - 1 for position in self._positions)
+        self._extra_bytes = array("q", accumulate(extra_bytes, initial=0))
 
     def __getitem__(self, char: int) -> int:
         """Return the UTF-8 byte offset of a character offset."""
-        return char if self._ascii else self._starts[char]
+        return char + self._extra_bytes[bisect_left(self._positions, char)]
 
 
 def has_question_mark(text: str) -> bool:

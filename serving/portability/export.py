@@ -195,7 +195,8 @@ class _Withdrawn:
 
         Explanations are left out altogether, and so is advice for a project with such words.
         """
-        return [stored.with_event(event) for stored in events if (event := self._redact(stored))]
+        kept = ((stored, event) for stored in events if (event := self._redact(stored)))
+        return [stored if event is stored.event else stored.with_event(event) for stored, event in kept]
 
     def _redact(self, stored: StoredEvent) -> JournalEvent | None:
         """Return an event without the withdrawn words, or None to leave it out of the export."""

@@ -113,6 +113,7 @@ def settle_order(text: str, options: ParseOptions) -> ParseOptions:
     return replace(options, day_first=dates.day_first if dates else None)
 
 
+@lru_cache(maxsize=8)  # The parts of a document share its text.
 def put_day_first(text: str, *, day_first: bool | None) -> str:
     """Return a text whose dates all have the day first, as the readers of prose expect. Offsets do not change."""
     return _IN_TEXT.sub(r"\g<b>\g<mark>\g<a>\g<year>", text) if day_first is False else text
