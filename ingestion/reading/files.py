@@ -32,7 +32,7 @@ from parley.events.project import SentencesWithheld
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import project_address, twin_address
 from parley.iterables import group_by
-from parley.journal import NewEvent
+from parley.journal import NewEvent, StoredEvent
 from parley.people import Person
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
@@ -60,8 +60,7 @@ class FileReader:
         self._queue = stores.open_queue(person.uid)
         self._stream = twin_address(person.uid)
         self._history = stores.open_history(person.uid)
-        # The batches of a document all need the whole of it.
-        self._read_context = share_calls(lambda keys: self._history.read_claims(context=keys))
+        self._read_once = share_calls(self._read_context)  # Each batch of a document needs the whole of it.
 
     async def read(self, list_known: ListKnown, batch: Sequence[QueuedText]) -> None:
         """Extract entries from a batch of texts and journal them. Raises LlmError.
@@ -122,11 +121,14 @@ class FileReader:
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
-        events = await self._read_context(frozenset(await self._queue.list_keys(ids)))
+        events = await self._read_once(frozenset(await self._queue.list_keys(ids)))
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return texts
+
+    async def _read_context(self, keys: frozenset[str]) -> list[StoredEvent]:
+        return await self._history.read_claims(context=keys)
 
     def _list_sources(self, texts: Sequence[StoredText], files: Sequence[QueuedFile]) -> Iterator[SourceText]:
         """Yield each text as the extractor's input, with its project, a number for its file, and any caption."""
