@@ -6,11 +6,12 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequen
 from copy import replace
 from dataclasses import dataclass, field
 from typing import Any
-from unittest.mock import AsyncMock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from actors.hosting.directory import Directory
+from ingestion.extraction import grounding
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
@@ -103,6 +104,41 @@ async def test_each_upload_has_one_request_and_waits_for_no_other(rig: JobRig) -
     for statement in await load_statements(rig.harness, "bea"):
         assert statement.span
         assert await rig.adapters.originals.read_text(statement.span.document) == statement.quote.encode()
+
+
+async def test_a_full_batch_is_read_once_the_other_files_can_be_searched(
+    rig: JobRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 10)
+    first, second = await rig.upload("gus", *NOTES[:2])
+    dispatch = Dispatcher(rig.adapters)
+    await dispatch(READ_FILE_TASK, dict(first))
+    count_unread_files = rig.adapters.documents.count_unread_files
+    prompts_before_the_second = []
+
+    async def import_second_meanwhile(person: str) -> int:
+        if unread := await count_unread_files(person):
+            prompts_before_the_second.append(len(rig.prompts))
+            await dispatch(READ_FILE_TASK, dict(second))
+        return unread
+
+    monkeypatch.setattr(rig.adapters.documents, "count_unread_files", import_second_meanwhile)
+    await dispatch(READ_TEXT_TASK, {"person": "gus"})
+    assert prompts_before_the_second == [0]
+    assert len(await load_statements(rig.harness, "gus")) == 2
+
+
+async def test_a_long_document_is_scanned_once_for_all_its_steps(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("ingestion.reading.queue.PARALLEL_BATCHES", 1)
+    monkeypatch.setattr(grounding, "split_blocks", scan := Mock(wraps=grounding.split_blocks))
+    walks = "\n\n".join(f"Walk number {number} led along the river to the old café." for number in range(1200))
+    assert await rig.run(await rig.upload("hana", f"{walks}\n\n{NOTES[0]}"))
+
+    assert len(rig.prompts) > 2
+    assert scan.call_count == 1
+    [allergy] = await load_statements(rig.harness, "hana")
+    text = await rig.adapters.originals.read_text(allergy.span.document)
+    assert text[allergy.span.start : allergy.span.end].decode() == NOTES[0]
 
 
 async def test_names_come_from_the_call_that_extracts_entries(rig: JobRig) -> None:

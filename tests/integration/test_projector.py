@@ -106,3 +106,20 @@ async def test_an_upload_of_many_files_is_projected_in_batches(
 
     assert await count_ingested_after(3) == 3
     assert await count_ingested_after(4) == 5, "the last file does not wait"
+
+
+async def test_only_the_entries_of_a_projected_import_stay_in_the_outbox(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("serving.projection.projector._BATCH_ROWS", 2)
+    await harness.activate(await harness.person("cleo"))
+    await harness.project_everything()
+    lines = [f"14/05/2026, 10:{minute:02} - Cleo: Stop number {minute}." for minute in range(20)]
+    lines.append("14/05/2026, 11:00 - Cleo: I am allergic to celery.")
+    await harness.upload("cleo", "WhatsApp Chat with Dev.txt", "\n".join(lines))
+
+    await harness.projector().step()
+
+    [waiting] = await harness.adapters.outbox.fetch_pending()
+    assert [stored.event.kind for stored in waiting.events] == ["preference_stated"]  # Rooms have to hear of it.
+    await harness.project_everything()

@@ -2,10 +2,9 @@
 
 from copy import replace
 
-from negotiation.plan.challenges import KEEP_THE_DECISION
 from parley.errors import RequestError
 from parley.identity import fit_title
-from parley.options import KEEP_AS_IT_IS, Facts
+from parley.options import Facts
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.requests import ListRequest, OptionRequest, restate_decided, restate_list
 from serving.api.operation import operation, route
@@ -37,8 +36,8 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
     ends = [line for line in context.ends if line in lines and lines[line].state == "holds"]
     asked = config.question.lists
     lists = restate_decided(asked) if context.challenges and ends else list(map(restate_list, asked))
-    keeping = (KEEP_THE_DECISION, KEEP_AS_IT_IS)  # The poll offers that anyway. Stored challenges have either headline.
-    if state.debate.proposal and state.debate.proposal.headline not in keeping:
+    proposal = view.debate.proposal
+    if state.debate.proposal and proposal and not proposal.resolution.keeps_plan:  # The poll offers that anyway.
         lists = _add_proposal(lists, state.debate.proposal)
     members = (await services.adapters.registry.get_project(state.project)).members
     present = {*members, *await services.seats.list_welcome_guests(id)}
