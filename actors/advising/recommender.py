@@ -46,7 +46,6 @@ class Recommender:
         if stored and isinstance(stored.event, Recommended):
             return stored.event.recommendation
 
-        await self._memory.refresh()
         policy = await self._policies.load(request.project)
         profile = policy.profile
         if not (request.news or list_new_entries(profile, request)):

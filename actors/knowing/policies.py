@@ -36,14 +36,14 @@ class Policies:
         *,
         for_conflicts: bool = False,
     ) -> DisclosurePolicy:
-        """Return what the twin may use and say in a project or, given a room's question, in that room.
+        """Bring the twin up to date, and return what it may use and say in a project or in a question's room.
 
         The LLM may be asked which of the person's occasions a question is about. Its answer holds for every `draft`,
         and until the question, its options or a planner's text change.
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         imports = await self._dependencies.check_imports(self._uid)
-        await self._memory.catch_up()  # An import that has just ended may have made an entry secret.
+        await self._memory.refresh()  # An import that has just ended may have made an entry secret.
         occasions = None
         if question and self._may_need_occasions(question, draft, for_conflicts=for_conflicts):
             shown = replace(question, context=(), description="") if is_guest else question
@@ -99,7 +99,6 @@ class Policies:
             for_conflicts: The caller only looks for conflicts with an adopted decision, which may save an LLM call.
         """
         try:
-            await self._memory.refresh()
             with bind_scope(room=question.room):
                 yield await self.load(question.project, question, draft, for_conflicts=for_conflicts)
         except LlmError, VoteError:

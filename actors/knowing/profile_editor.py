@@ -235,13 +235,11 @@ class ProfileEditor:
 
     async def get_disclosure(self, project: str) -> DisclosureOut:
         """Return the person's mode in a project, and what each audience may hear there."""
-        await self._memory.refresh()
         policy = await self._policies.load(project)
         return policy.build_overview()
 
     async def has_words(self, project: str, admits_guests: bool) -> bool:
         """Return whether the twin may say anything in a project's next room, on whatever topic."""
-        await self._memory.refresh()
         policy = await self._policies.load(project)
         return any(policy.is_released(entry) or not admits_guests for entry in policy.list_sayable())
 
