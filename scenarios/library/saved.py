@@ -1,11 +1,12 @@
 """A saved twin: one JSON file with its journal and its vectors, so that loading it asks no LLM and no embedder."""
 
 import os
+from contextlib import suppress
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Self
 
-from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
+from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
 
 from memory.journal.text_queue import QueuedText
 from memory.stored_format import OLDEST_RELEASE
@@ -39,7 +40,7 @@ class SavedTwin(Value):
         embedder: The name of the model of the `vectors`. Under another, the texts are embedded again.
     """
 
-    parley_twin: int = FORMAT
+    parley_twin: int = Field(ge=_OLDEST_FORMAT, le=FORMAT)
     person: Person
     teammates: tuple[str, ...] = ()
     note_count: int
@@ -76,20 +77,21 @@ def write_twin(saved: SavedTwin, path: Path) -> None:
 def read_twin(path: Path) -> SavedTwin:
     """Read a saved twin. Raises OSError, or a ValueError that says what to do and quotes none of the person's text."""
     data = path.read_bytes()
+    with suppress(ValidationError):
+        return SavedTwin.model_validate_json(data)
+    raise ValueError(f"{path} {_explain_refusal(data)}")
+
+
+def _explain_refusal(data: bytes) -> str:
+    """Say why a file cannot be loaded, and what to do."""
     try:
-        header = _Header.model_validate_json(data)
+        version = _Header.model_validate_json(data).parley_twin
     except ValidationError:
         advice = "Load a file from `twin.save`. To learn from any other, use Twin(name, Path(...))."
-        raise ValueError(f"{path} is not a saved twin, or is cut off. {advice}") from None
+        return f"is not a saved twin, or is cut off. {advice}"
 
-    if header.parley_twin > FORMAT:
-        raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
-    if header.parley_twin < _OLDEST_FORMAT:
-        raise ValueError(
-            f"{path} was saved before Parley 0.6.0. Load and save it with {OLDEST_RELEASE}, or make the twin again."
-        )
-
-    try:
-        return SavedTwin.model_validate_json(data)
-    except ValidationError:
-        raise ValueError(f"{path} is damaged. Load another copy, or make the twin again.") from None
+    if version > FORMAT:
+        return f"has format {version}, and this Parley reads {FORMAT}. Upgrade Parley."
+    if version < _OLDEST_FORMAT:
+        return f"was saved before Parley 0.6.0. Load and save it with {OLDEST_RELEASE}, or make the twin again."
+    return "is damaged. Load another copy, or make the twin again."

@@ -43,7 +43,7 @@ from scenarios.library.in_memory.index import InMemoryIndex
 from scenarios.library.in_memory.twin import PROJECT, InMemoryTwin
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import CAP_REACHED, build_model, build_scanner, load_embedder, run_blocking
-from scenarios.library.saved import SavedTwin, read_twin, write_twin
+from scenarios.library.saved import FORMAT, SavedTwin, read_twin, write_twin
 
 if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent
@@ -243,17 +243,18 @@ class Twin:
         if not (isinstance(message, str) and message.strip()):
             raise ValueError('Give a message: twin.ask("What do I like?").')
 
-        unread = self.unread
+        unread = self._list_unread()
         answer = run_blocking(self.core.chat(message))
+        has_more_unread = self._list_unread() != unread
         if answer.kind == "unanswered":
             advice = "See `twin.unread`, and try other words."
             if answer.cost.over_budget:
                 advice = CAP_REACHED
-            elif self.unread == unread:
+            elif not has_more_unread:
                 advice = "Test it with: parley doctor"
             raise LlmError(f"The LLM gave no usable answer. {advice}")
 
-        if self.unread != unread and self._has_unread_text():
+        if has_more_unread and self._has_unread_text():
             self._warn_of_unread()
 
         receipts = tuple(replace(receipt, text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
@@ -352,8 +353,7 @@ class Twin:
     @property
     def unread(self) -> list[str]:
         """The texts that were not wholly understood, since the limits were last confirmed."""
-        sentences = [*self.core.unread, *(self.set_aside if self._has_unread_text() else ())]
-        return list(dict.fromkeys(" ".join(sentence.split()) for sentence in sentences))
+        return list(dict.fromkeys(" ".join(sentence.split()) for sentence in self._list_unread()))
 
     @property
     def profile(self) -> Profile:
@@ -451,6 +451,10 @@ class Twin:
         await self.core.importer.answer_replacements(links, replaces=replaces)
         await memory.observe([])
 
+    def _list_unread(self) -> list[str]:
+        """List the `unread` texts as they were written, with repetitions."""
+        return [*self.core.unread, *(self.set_aside if self._has_unread_text() else ())]
+
     def _has_unread_text(self) -> bool:
         """Return whether the person has yet to confirm their limits for some text."""
         return run_blocking(self.core.twin.memory.has_unread_text())
@@ -459,7 +463,7 @@ class Twin:
         """Return the texts that the LLM has not read in full."""
         texts = [stored.event.text for stored in self.core.importer.queue.list_failed()]
         failed = self.core.twin.memory.fold.state.failed_messages
-        messages = select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted)
+        messages = select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted) if failed else []
         texts += [_get_words(stored.event) for stored in messages if str(stored.id) in failed]
         return list(dict.fromkeys(text.strip() for text in texts))
 
@@ -471,6 +475,7 @@ class Twin:
         events = await erase_for_saving(journal, memory.fold)
         intact = {str(saved.id) for saved, stored in zip(events, journal, strict=True) if saved is stored}
         return SavedTwin(
+            parley_twin=FORMAT,
             person=self._person,
             teammates=[teammate.name for teammate in self.core.person.teammates],
             note_count=self._note_count,

@@ -108,7 +108,7 @@ async def test_an_upload_of_many_files_is_projected_in_batches(
     assert await count_ingested_after(4) == 5, "the last file does not wait"
 
 
-async def test_only_the_entries_of_a_projected_import_stay_in_the_outbox(
+async def test_of_a_projected_import_only_what_concerns_rooms_stays_in_the_outbox(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("serving.projection.projector._BATCH_ROWS", 2)
@@ -121,5 +121,5 @@ async def test_only_the_entries_of_a_projected_import_stay_in_the_outbox(
     await harness.projector().step()
 
     [waiting] = await harness.adapters.outbox.fetch_pending()
-    assert [stored.event.kind for stored in waiting.events] == ["preference_stated"]  # Rooms have to hear of it.
+    assert [stored.event.kind for stored in waiting.events] == ["preference_stated", "file_unread"]
     await harness.project_everything()

@@ -174,7 +174,8 @@ class InMemoryTextQueue:
 
     def list_failed(self) -> list[StoredEvent[Any]]:
         """List the events of the texts on which the LLM has failed."""
-        return self._load([id for id, text in self.texts.items() if text.state == "failed"])
+        failed = [id for id, text in self.texts.items() if text.state == "failed"]
+        return self._load(failed) if failed else []  # A loaded twin need not index its history for that.
 
     async def check_imports(self, _person: str) -> ReadingStatus:
         """Return the files of those texts as unread sources."""
