@@ -577,6 +577,7 @@ def features(
         list[float] | None, Option(min=0, help="A multiple of the usual size. Repeatable. Default: 1 and 10.")
     ] = None,
     baseline: Baseline = None,
+    rounds: Annotated[int, Option(min=1, help="Take the median of so many runs, in turn with the baseline.")] = 1,
 ) -> Benchmark:
     """Time every feature through the library, HTTP, MCP, the command line and the page. It needs `make dev`.
 
@@ -588,7 +589,7 @@ def features(
     """
     from evals.features.runner import PARTS, print_result, run
 
-    options = {"only": select_choices(only, PARTS), "scales": scale or [1, 10], "baseline": baseline}
+    options = {"only": select_choices(only, PARTS), "scales": scale or [1, 10], "baseline": baseline, "rounds": rounds}
     return Benchmark(run, data, print_result, options)
 
 

@@ -1,7 +1,9 @@
 """Runs the parts of `evals features` at each size, and sets each cost beside its floor, its growth and a baseline."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from copy import replace
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 from typing import TextIO
 
@@ -10,6 +12,7 @@ from evals.features import commands, library, server
 from evals.features.inputs import Inputs
 from evals.features.trial import Trial
 from evals.history.data import load_realtalk
+from evals.history.stopwatch import Elapsed
 from scenarios.reporting import Figures, Progress, print_table
 
 type _Part = Callable[[Trial], None]
@@ -44,16 +47,32 @@ def run(bench: Bench, _: Progress) -> _Result:
         return trial
 
     rows: dict[str, Figures] = {}
+    checkout: Path | None = bench.options["baseline"]
     for part in bench.options["only"]:
-        trials = {scale: try_part(part, scale, None) for scale in (scales[:1] if part in _WITHOUT_SIZE else scales)}
-        smallest, largest = min(trials), max(trials)
-        baseline = bench.options["baseline"] and try_part(part, largest, bench.options["baseline"])
+        sizes = scales[:1] if part in _WITHOUT_SIZE else scales
+        smallest, largest = sizes[0], sizes[-1]
+        kinds = [(scale, None) for scale in sizes] + ([(largest, checkout)] if checkout else [])
+        rounds = [[try_part(part, *kind) for kind in kinds] for _ in range(bench.options["rounds"])]
+        medians = list(map(_take_medians, zip(*rounds, strict=True)))
+        baseline = medians.pop() if checkout else None
+        trials = dict(zip(sizes, medians, strict=True))
         for feature in trials[smallest].costs:
             for scale, trial in trials.items():
                 earlier = trials[smallest] if scale > smallest else None
                 name = feature if part in _WITHOUT_SIZE else f"{feature}, {scale:g}x"
                 rows[name] = _summarise(feature, trial, earlier, baseline if scale == largest else None)
     return rows, {}
+
+
+def _take_medians(repeats: Sequence[Trial]) -> Trial:
+    """Return a trial with the median of each figure of its repeats."""
+    first = repeats[0]
+    costs = {name: zip(*(trial.costs[name] for trial in repeats), strict=True) for name in first.costs}
+    return replace(
+        first,
+        costs={name: Elapsed(*map(median, figures)) for name, figures in costs.items()},
+        floors={name: median(trial.floors[name] for trial in repeats) for name in first.floors},
+    )
 
 
 def _summarise(feature: str, trial: Trial, smallest: Trial | None, baseline: Trial | None) -> Figures:

@@ -139,8 +139,15 @@ class ScriptedServer:
         return len(self.server.call("GET", f"/twin/{OWNER_ID}/profile")["entries"])
 
     def _is_idle(self) -> bool:
+        """Return whether no work is left. A projection may queue a job, and a job may leave events to project."""
+        return not (self._has_lag() or self._has_jobs() or self._has_lag())
+
+    def _has_lag(self) -> bool:
+        return bool(self.server.call("GET", "/healthz")["lag"]["rows"])
+
+    def _has_jobs(self) -> bool:
         jobs = self.server.call("GET", "/ingestion")
-        return not (jobs["waiting"] or jobs["running"] or self.server.call("GET", "/healthz")["lag"]["rows"])
+        return bool(jobs["waiting"] or jobs["running"])
 
 
 @contextmanager

@@ -26,7 +26,7 @@ def run_features(folder: Path, *options: str) -> dict[str, dict[str, float]]:
 
 
 def test_each_size_is_set_beside_its_floor_and_the_smallest(tmp_path: Path) -> None:
-    figures = run_features(tmp_path, "--only", "twin", "--scale", "0.01", "--scale", "0.02")
+    figures = run_features(tmp_path, "--only", "twin", "--scale", "0.01", "--scale", "0.02", "--rounds", "2")
 
     small, large = (figures[f"library: load and first answer, {scale}x"] for scale in ("0.01", "0.02"))
     assert "growth" not in small
