@@ -36,15 +36,13 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         port: The port for Serve's HTTP proxy.
         supervisor: Is sent None once the API is up, or the reason why it could not be deployed.
     """
-    from serving.runtime.twin_hosts import build_twin_hosts  # slow to import
-
     os.setsid()
     threading.Thread(target=_exit_with_supervisor, args=[supervisor], daemon=True).start()
 
     try:
         head = RayHead(settings)
         connect(head.address)
-        build_twin_hosts(settings).start()  # They load as long as all of Serve, so they do not wait for a replica.
+        threading.Thread(target=_start_twin_hosts, args=[settings], daemon=True).start()
         try:
             deploy(settings, build, port)
         except ServerFailed as error:
@@ -58,6 +56,13 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         log.exception("The Ray driver failed")
     finally:
         _exit_with_ray()
+
+
+def _start_twin_hosts(settings: Settings) -> None:
+    """Start the twin hosts. They take as long to load as all of Serve, so they do not wait for the first replica."""
+    from serving.runtime.twin_hosts import build_twin_hosts  # slow to import, so Serve's controller starts meanwhile
+
+    build_twin_hosts(settings).start()
 
 
 def _exit_with_supervisor(supervisor: Connection) -> NoReturn:
