@@ -5,6 +5,7 @@ A derived ID depends only on its key, so repeated input and rebuilt projections 
 
 import re
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Annotated, NewType
 from unicodedata import category, normalize
 from urllib.parse import quote
@@ -175,6 +176,7 @@ def derive_id(kind: str, *key: object) -> UUID:
     return uuid5(_NAMESPACE, "\x1f".join([kind, *(str(part) for part in key)]))
 
 
+@lru_cache(maxsize=32_768)  # Each step of an import or a save asks for it again.
 def derive_event_id(stream: str, key: str) -> UUID:
     """Return the journal ID of the event with this key in this stream."""
     return derive_id("episode", stream, key)  # Exports hold these IDs, so the word cannot change.
