@@ -923,10 +923,10 @@ ORDER BY source, state;
 -- name: upload
 SELECT id, person, project, uploaded_at, left_out, connection, reading, read_since FROM upload WHERE id = %(id)s;
 
--- The outbox is emptied only when a twin has caught up, so its lease tells how far it is. A few texts give the length.
+-- The outbox is emptied only when a twin has caught up, so its lease tells how far it is. A few of a file's texts give their length.
 -- name: upload_files
 WITH unprojected AS MATERIALIZED (
-    SELECT o.transaction_id, count(*) AS events, min(o.stream) AS stream, (array_agg(o.version))[:16] AS sample
+    SELECT o.transaction_id, count(*) AS events, min(o.stream) AS stream
     FROM outbox o LEFT JOIN lease ON address = o.stream
     WHERE o.stream = (SELECT 'twin/' || person FROM upload WHERE id = %(id)s) AND o.version > coalesce(position, 0)
     GROUP BY o.transaction_id)
@@ -935,8 +935,10 @@ SELECT found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer'
        (SELECT count(*) FROM text_queue q JOIN upload u USING (person)
         WHERE u.id = f.upload AND q.state = 'failed' AND q.sha256 = f.sha256),
        least(done, coalesce(o.events, 0)),
-       (SELECT coalesce(avg(length(payload ->> 'text')), 0)::int FROM event e
-        WHERE e.stream = o.stream AND e.version = ANY(o.sample)),
+       (SELECT coalesce(avg(length(payload ->> 'text')), 0)::int FROM (
+            SELECT payload FROM event
+            WHERE stream = o.stream AND kind IN ('item_imported', 'chunk_imported') AND file_of(payload) = f.sha256
+            LIMIT 16) sample),
        version IS NOT NULL OR state = 'failed', has_held_entries, place, size
 FROM upload_file f LEFT JOIN unprojected o ON o.transaction_id = f.transaction_id AND state = 'reading'
 WHERE upload = %(id)s ORDER BY place;

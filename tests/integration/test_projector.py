@@ -123,3 +123,19 @@ async def test_of_a_projected_import_only_what_concerns_rooms_stays_in_the_outbo
     [waiting] = await harness.adapters.outbox.fetch_pending()
     assert [stored.event.kind for stored in waiting.events] == ["preference_stated", "file_unread"]
     await harness.project_everything()
+
+
+async def test_what_is_left_to_embed_is_measured_by_each_file_s_own_texts(harness: TwinHarness) -> None:
+    await harness.activate(await harness.person("dora"))
+    documents = harness.adapters.documents
+    chat = "\n".join(f"14/05/2026, 10:{minute:02} - Dora: See you." for minute in range(20))
+    diary = "We walked along the river to the old mill. " * 100
+    texts = {"diary.md": diary.strip(), "WhatsApp Chat with Dev.txt": chat}
+    files = [NewFile(name, "text/plain", text.encode()) for name, text in texts.items()]
+    upload = await documents.create_upload(NewUpload("dora", None, files, "mixed"))
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
+    await pipeline.import_files([FileKey(upload=upload, place=place) for place in range(2)])
+
+    lengths = [file.item_chars for file in (await documents.get_upload(upload)).files]
+    assert lengths == [len(diary.strip()), len("See you.")]
+    await harness.project_everything()
