@@ -434,6 +434,7 @@ WHERE u.id = ANY(ARRAY(SELECT upload FROM upload_file WHERE state = 'queued' AND
 -- name: outbox_done
 DELETE FROM outbox WHERE id = ANY(%(ids)s);
 
+-- None of these kinds may be one for which the projector checks rooms: see `may_affect_rooms`.
 -- name: outbox_texts_done
 DELETE FROM outbox o USING event e
 WHERE o.stream = %(stream)s AND o.version <= %(up_to)s AND (e.stream, e.version) = (o.stream, o.version)
@@ -923,7 +924,8 @@ ORDER BY source, state;
 -- name: upload
 SELECT id, person, project, uploaded_at, left_out, connection, reading, read_since FROM upload WHERE id = %(id)s;
 
--- The outbox is emptied only when a twin has caught up, so its lease tells how far it is. A few of a file's texts give their length.
+-- The outbox is emptied only when a twin has caught up, so its lease tells how far it is.
+-- The usual length of a file's texts is estimated from a sample of them.
 -- name: upload_files
 WITH unprojected AS MATERIALIZED (
     SELECT o.transaction_id, count(*) AS events, min(o.stream) AS stream

@@ -22,7 +22,11 @@ from parley.text.sentences import ByteOffsets, split_sentences
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]
-_MAX_UNCOUNTED_BYTES = 2 * PASSAGE_WORDPIECES  # Prose has four bytes per wordpiece, and 99 % of messages are shorter.
+_MAX_UNCOUNTED_BYTES = 2 * PASSAGE_WORDPIECES
+"""A message of this size is one passage without being tokenised, since prose has about four bytes per wordpiece.
+
+A denser one, such as Korean, may lose its end to the embedder's limit. All of it is still found by its words.
+"""
 _MAX_UNIT_LENGTH = 1_500  # chars; a "sentence" beyond this is cut at spaces
 _MAX_DENSE_UNIT_LENGTH = 290  # For multi-byte text, in which every byte may be a token.
 _MAX_CUT_SHIFT = 200  # Characters that a cut may move to reach a space.

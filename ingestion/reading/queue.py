@@ -197,7 +197,7 @@ class QueueReader:
         Small files then share a request, and large ones have the CPU until they can be searched.
         """
         waiting = sum((await self._queue.measure("waiting")).values())
-        if 0 < waiting < MAX_BATCH_CHARS:
+        if 0 < waiting < MAX_BATCH_CHARS:  # The next upload may be about to arrive.
             await asyncio.sleep(_LINGER_S)
 
         deadline = time.monotonic() + _MAX_GATHER_S

@@ -40,7 +40,8 @@ LOCAL_DEFAULTS = {
     "RAY_SERVE_METRICS_EXPORT_INTERVAL_MS": "2000",
     "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",  # the routes are async
     "RAY_SERVE_RUN_ROUTER_IN_SEPARATE_LOOP": "0",  # saves the proxy two thread switches per request
-    "RAY_SERVE_CONTROL_LOOP_INTERVAL_S": "0.2",  # a start waits for four turns; at 0.1 s an idle server pays
+    # A start waits for several turns of this loop. At the default of 0.1 s, it is a third of an idle server's CPU time.
+    "RAY_SERVE_CONTROL_LOOP_INTERVAL_S": "0.2",
     "RAY_SERVE_PROXY_HEALTH_CHECK_PERIOD_S": "2",  # there is one proxy, so its death must be noticed quickly
     "RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S": "60",  # at 5 s a busy machine's proxy is killed while it imports
 }
